@@ -16,12 +16,20 @@ LLAMA3 = {
     "original_max_position_embeddings": 64,
 }
 LINEAR = {"rope_type": "linear", "factor": 2.0}
+GEMMA3 = {
+    "head_dim": 16,
+    "query_pre_attn_scalar": 16,
+    "rope_scaling": LINEAR,
+    "sliding_window": 4,
+    "sliding_window_pattern": 2,
+}
 VARIANTS = {
     "llama": (torch.bfloat16, {"rope_scaling": LLAMA3, "head_dim": 16}),
     "mistral": (torch.float16, {"sliding_window": 128}),
     "qwen2": (torch.float32, {"rope_scaling": LINEAR, "tie_word_embeddings": True}),
     "qwen3": (torch.bfloat16, {"head_dim": 16, "rope_theta": 1e6}),
     "smollm3": (torch.float16, {"no_rope_layers": [0, 1], "pad_token_id": None}),
+    "gemma3_text": (torch.bfloat16, GEMMA3),
 }
 GPT2 = {"n_embd": 32, "n_layer": 2, "n_head": 4, "n_positions": 256}
 

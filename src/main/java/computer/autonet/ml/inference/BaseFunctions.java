@@ -6,9 +6,7 @@ import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.ml.language.LanguageModels;
-import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.bert.BaseEncoder;
-import computer.autonet.ml.model.bert.BertConfig;
 import computer.autonet.ml.model.bert.BertFamily;
 import computer.autonet.ml.model.vision.BaseBackbone;
 import computer.autonet.ml.model.vision.VisionFamily;
@@ -21,7 +19,6 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -63,8 +60,7 @@ public final class BaseFunctions {
                     "name its project, or a Hugging Face model");
         }
         var hub = new ModelHub(System.getenv(), progress);
-        Path config = hub.file(nameOrFolder, ModelHub.CONFIG);
-        if (!BertConfig.isEncoder(ConfigFile.read(config).path("model_type").asText())) {
+        if (!PretrainedModel.isEncoder(nameOrFolder, hub)) {
             PretrainedDecoder base = PretrainedDecoder.fetchForGeneration(nameOrFolder, quantization, hub);
             // The name has several spellings, and stays out of the description.
             SavedModel decoder =

@@ -1,7 +1,6 @@
 package computer.autonet.ml.model;
 
 import computer.autonet.ml.tensor.Backend;
-import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainingException;
@@ -21,7 +20,7 @@ public abstract class CpuFamily extends ReproducibleFamily {
     protected final CpuModel build(ModelManifest manifest, Map<String, byte[]> blobs, int threads) {
         requireSupported(manifest.schema());
         var settings = new ModelSettings(manifest.settings());
-        var frozen = new FrozenWeights(blobs);
+        var frozen = new FrozenWeights(new FrozenBlobs(manifest.frozen(), blobs));
         NeuralNetwork network = network(manifest.schema(), settings, frozen);
         float penalty = settings.fraction(PENALTY);
         ClassWeights classWeights = ClassWeights.read(settings, manifest.schema());
@@ -82,23 +81,26 @@ public abstract class CpuFamily extends ReproducibleFamily {
      */
     protected final Design assemble(
             Request request, Map<String, ?> architecture, double penalty, Map<String, byte[]> frozen) {
+        return assemble(request, architecture, penalty, FrozenBlobs.of(frozen));
+    }
+
+    /** The same for blobs that are already hashed. */
+    protected final Design assemble(Request request, Map<String, ?> architecture, double penalty, FrozenBlobs frozen) {
         Map<String, String> settings = new TreeMap<>();
         architecture.forEach((name, value) -> settings.put(name, String.valueOf(value)));
         ExampleSchema schema = request.sample().schema();
         NeuralNetwork network = network(schema, new ModelSettings(settings), new FrozenWeights(frozen));
         settings.put(PENALTY, Float.toHexString((float) penalty));
-        Map<String, BlobRef> blobs = new TreeMap<>();
-        frozen.forEach((name, content) -> blobs.put(name, BlobRef.of(content)));
         return new Design(
                 new ModelManifest(
                         name(),
                         schema,
                         settings,
-                        blobs,
+                        frozen.references(),
                         request.preprocessing(),
                         network.layout().size(),
                         network.costPerExample()),
-                frozen);
+                frozen.contents());
     }
 
     /** Hyperparameters with which a solver sees about {@code examplesPerRound} examples, within limits on its steps. */

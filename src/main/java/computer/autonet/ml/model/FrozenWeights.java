@@ -4,6 +4,7 @@ import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.ml.weights.StoredTensor;
+import computer.autonet.port.training.BlobRef;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,8 +17,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The frozen tensors of a network, stored as safetensors blobs that are cut between tensors. */
 public final class FrozenWeights {
@@ -28,11 +32,33 @@ public final class FrozenWeights {
     private final Map<String, FloatMatrix> loaded = new HashMap<>();
     private final Set<String> undecoded = new HashSet<>();
     private final Map<String, StoredTensor> stored = new HashMap<>();
+    private final Map<String, BlobRef> references;
     private Map<String, byte[]> unread;
+    private Runnable ownReader = () -> {};
 
     /** Takes the contents of a manifest's frozen blobs by name, without reading them yet. */
     public FrozenWeights(Map<String, byte[]> blobs) {
-        this.unread = blobs;
+        this(new FrozenBlobs(Map.of(), blobs));
+    }
+
+    /** The same with the references, which {@link #storedBytes} and {@link #declareReader} need. */
+    public FrozenWeights(FrozenBlobs blobs) {
+        this.references = blobs.references();
+        this.unread = blobs.contents();
+    }
+
+    public long storedBytes() {
+        return BlobRef.totalSize(references);
+    }
+
+    /** Leaves all blobs to a reader of another format. Its result is available after {@link #load}. */
+    public <W> Supplier<W> declareReader(Function<FrozenBlobs, W> reader) {
+        var result = new AtomicReference<W>();
+        ownReader = () -> {
+            result.set(reader.apply(new FrozenBlobs(references, unread)));
+            unread = Map.of();
+        };
+        return () -> Objects.requireNonNull(result.get(), "the weights are not loaded");
     }
 
     /** Removes the blobs, in the order of their names. A family with a format of its own takes them before {@link #load}. */
@@ -62,6 +88,7 @@ public final class FrozenWeights {
 
     /** Decodes the blobs, which must hold exactly the declared tensors. */
     public void load() {
+        ownReader.run();
         Set<String> found = new HashSet<>();
         takeEach(blob -> {
             Safetensors file = Safetensors.read(ByteBuffer.wrap(blob));

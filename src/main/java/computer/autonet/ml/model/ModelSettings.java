@@ -41,6 +41,15 @@ public final class ModelSettings {
         return text;
     }
 
+    /** Up to 64 bits, written by {@link Long#toHexString}. */
+    public long mask(String name) {
+        String text = text(name);
+        if (!text.matches("[0-9a-f]{1,16}")) {
+            throw invalid("setting " + name + " is not a hexadecimal mask");
+        }
+        return Long.parseUnsignedLong(text, 16);
+    }
+
     /** A number from 0 to 1, written by {@link Float#toHexString}: decimal output differs between JDKs. */
     public float fraction(String name) {
         String text = unread.remove(name);

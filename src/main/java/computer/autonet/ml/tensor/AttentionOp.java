@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Scaled dot-product attention (Vaswani et al., 2017). Each head of each sequence is an independent task. */
 final class AttentionOp {
+    /** A pass without gradients holds the weights of this many queries at a time, because those of a head are quadratic. */
+    private static final int BLOCK_QUERIES = 512;
+
     private final Tape tape;
     private final CpuTensor queries;
     private final CpuTensor keys;
@@ -47,7 +50,17 @@ final class AttentionOp {
     CpuTensor apply() {
         FloatMatrix y = FloatMatrix.zeros(queries.rows(), queries.columns());
         var weights = new FloatMatrix[tasks.size()];
-        forEachTask(i -> weights[i] = forward(tasks.get(i), y));
+        boolean needsWeights = queries.needsGradient() || keys.needsGradient() || values.needsGradient();
+        forEachTask(i -> {
+            Head head = tasks.get(i);
+            if (needsWeights) {
+                weights[i] = forward(head, 0, head.length, y);
+                return;
+            }
+            for (int first = 0; first < head.length; first += BLOCK_QUERIES) {
+                forward(head, first, Math.min(BLOCK_QUERIES, head.length - first), y);
+            }
+        });
         return tape.record(y, List.of(queries, keys, values), dy -> {
             FloatMatrix dq = queries.gradient();
             FloatMatrix dk = keys.gradient();
@@ -62,26 +75,30 @@ final class AttentionOp {
         });
     }
 
-    /** Writes the head's output, and returns its attention weights. */
-    private FloatMatrix forward(Head head, FloatMatrix y) {
-        FloatMatrix weights = initialScores(head);
-        multiplyAdd(part(queries.matrix(), head), part(keys.matrix(), head).transpose(), weights.view());
+    /** Writes the output of {@code count} of the head's queries, and returns their attention weights. */
+    private FloatMatrix forward(Head head, int first, int count, FloatMatrix y) {
+        FloatMatrix weights = initialScores(head, first, count);
+        multiplyAdd(
+                part(queries.matrix(), head).block(first, 0, count, headSize),
+                part(keys.matrix(), head).transpose(),
+                weights.view());
         tape.kernels().softmax(weights.view(), false, scale);
-        multiplyAdd(weights.view(), part(values.matrix(), head), part(y, head));
+        multiplyAdd(weights.view(), part(values.matrix(), head), part(y, head).block(first, 0, count, headSize));
         return weights;
     }
 
     /** Each score's chain of multiply-adds starts from its bias, divided by the scale that follows. */
-    private FloatMatrix initialScores(Head head) {
-        FloatMatrix scores = FloatMatrix.zeros(head.length, head.length);
+    private FloatMatrix initialScores(Head head, int first, int count) {
+        FloatMatrix scores = FloatMatrix.zeros(count, head.length);
         if (bias != null) {
             int reach = bias.columns() / 2;
             int centre = head.firstColumn / headSize * bias.columns() + reach;
-            for (int query = 0; query < head.length; query++) {
-                for (int key = 0; key < head.length; key++) {
-                    scores.values()[query * head.length + key] =
-                            bias.values()[centre + Math.max(-reach, Math.min(reach, key - query))] / scale;
-                }
+            float[] byOffset = new float[2 * head.length];
+            for (int i = 0; i < byOffset.length; i++) {
+                byOffset[i] = bias.values()[centre + Math.max(-reach, Math.min(reach, i - head.length))] / scale;
+            }
+            for (int i = 0; i < count; i++) {
+                System.arraycopy(byOffset, head.length - first - i, scores.values(), i * head.length, head.length);
             }
         }
         return scores;

@@ -51,8 +51,11 @@ public final class CachedAttention {
         rows += tokens;
     }
 
-    /** Stores a layer's keys and values, which have a row for each token of the pass, and returns the attention output. */
-    public FloatMatrix attend(int layer, float[] queries, float[] keys, float[] values) {
+    /**
+     * Stores a layer's keys and values, which have a row for each token of the pass, and returns the attention output. A
+     * token sees at most {@code window} tokens.
+     */
+    public FloatMatrix attend(int layer, int window, float[] queries, float[] keys, float[] values) {
         FloatMatrix output = FloatMatrix.zeros(rows, queries.length / rows);
         int group = queries.length / keys.length;
         List<Block> blocks = new ArrayList<>();
@@ -65,10 +68,11 @@ public final class CachedAttention {
             int count = span.tokens() * group;
             for (int head = 0; head < span.cache.heads(); head++) {
                 for (int first = 0; first < count; first += BLOCK_QUERIES) {
-                    blocks.add(new Block(span, layer, head, group, first, Math.min(BLOCK_QUERIES, count - first)));
+                    blocks.add(
+                            new Block(span, layer, window, head, group, first, Math.min(BLOCK_QUERIES, count - first)));
                 }
             }
-            cost += 2L * span.tokens() * span.cache.length() * output.columns();
+            cost += 2L * span.tokens() * Math.min(window, span.cache.length()) * output.columns();
         }
         loop.runEach(blocks.size(), cost, index -> blocks.get(index).attend(queries, output.values()));
         return output;
@@ -79,6 +83,7 @@ public final class CachedAttention {
         private final Span span;
         private final KeyValueCache cache;
         private final int layer;
+        private final int window;
         private final int head;
         private final int group;
         private final int first;
@@ -87,10 +92,11 @@ public final class CachedAttention {
         /** Of the scores; the padding keeps long rows out of the same cache set. */
         private final int stride;
 
-        Block(Span span, int layer, int head, int group, int first, int count) {
+        Block(Span span, int layer, int window, int head, int group, int first, int count) {
             this.span = span;
             this.cache = span.cache;
             this.layer = layer;
+            this.window = window;
             this.head = head;
             this.group = group;
             this.first = first;
@@ -98,7 +104,12 @@ public final class CachedAttention {
             this.stride = KeyValueCache.pagesFor(visible(count - 1)) * PAGE_TOKENS + PAGE_TOKENS / 2;
         }
 
-        /** The number of tokens that a query sees. */
+        /** The first position that a query sees. */
+        private int start(int query) {
+            return Math.max(0, visible(query) - window);
+        }
+
+        /** The end of the positions that a query sees. */
         private int visible(int query) {
             return span.firstPosition + (first + query) / group + 1;
         }
@@ -120,9 +131,13 @@ public final class CachedAttention {
             addScores(vectors, width, scores);
             softmax(scores);
             Arrays.fill(vectors, 0);
-            addCommonValues(scores, vectors, width);
+            int common = start(count - 1);
             for (int i = 0; i < count; i++) {
-                addRemainingValues(i, scores, vectors, width);
+                addValues(i, start(i), Math.min(common, visible(i)), scores, vectors, width);
+            }
+            addCommonValues(common, scores, vectors, width);
+            for (int i = 0; i < count; i++) {
+                addValues(i, Math.max(common, visible(i - i % ROWS)), visible(i), scores, vectors, width);
                 System.arraycopy(vectors, i * width, output, offset(i), cache.headSize());
             }
         }
@@ -130,7 +145,7 @@ public final class CachedAttention {
         private void addScores(float[] queries, int width, float[] scores) {
             int end = visible(count - 1);
             int keys = cache.keyOffset(head);
-            for (int position = 0; position < end; position += PAGE_TOKENS) {
+            for (int position = pageStart(start(0)); position < end; position += PAGE_TOKENS) {
                 float[] page = cache.page(layer, position);
                 kernel.multiplyRows(count, cache.headSize(), queries, 0, width, page, keys, scores, position, stride);
             }
@@ -139,18 +154,19 @@ public final class CachedAttention {
         private void softmax(float[] scores) {
             float scale = (float) (1 / Math.sqrt(cache.headSize()));
             for (int i = 0; i < count; i++) {
-                kernels.softmax(MatrixView.row(scores, i * stride, visible(i)), false, scale);
+                kernels.softmax(MatrixView.row(scores, i * stride + start(i), visible(i) - start(i)), false, scale);
             }
         }
 
         /** The tokens that all rows of a kernel see. Zero weights for the others would let a later overflow spread to earlier tokens. */
-        private void addCommonValues(float[] weights, float[] sums, int width) {
+        private void addCommonValues(int from, float[] weights, float[] sums, int width) {
             int end = visible(count - 1);
-            for (int position = 0; position < end; position += PAGE_TOKENS) {
+            for (int position = from; position < end; position = pageStart(position) + PAGE_TOKENS) {
+                int rest = PAGE_TOKENS - position % PAGE_TOKENS;
                 float[] page = cache.page(layer, position);
-                int step = visible(0) - position >= PAGE_TOKENS ? count : ROWS;
+                int step = visible(0) - position >= rest ? count : ROWS;
                 for (int i = 0; i < count; i += step) {
-                    int depth = Math.min(PAGE_TOKENS, visible(i) - position);
+                    int depth = Math.min(rest, visible(i) - position);
                     for (int j = 0; depth > 0 && j < width; j += COLUMNS) {
                         int values = cache.valueOffset(head, position, j);
                         kernel.multiplyRows(
@@ -169,8 +185,8 @@ public final class CachedAttention {
             }
         }
 
-        private void addRemainingValues(int query, float[] weights, float[] sums, int width) {
-            for (int position = visible(query - query % ROWS); position < visible(query); position++) {
+        private void addValues(int query, int from, int to, float[] weights, float[] sums, int width) {
+            for (int position = from; position < to; position++) {
                 for (int j = 0; j < width; j += COLUMNS) {
                     PageKernel.addMultiple(
                             weights[query * stride + position],
@@ -181,6 +197,10 @@ public final class CachedAttention {
                 }
             }
         }
+    }
+
+    private static int pageStart(int position) {
+        return position - position % PAGE_TOKENS;
     }
 
     private static float[] zeroScores(int size) {

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Causal grouped-query attention (Ainslie et al., 2023). The query heads of a group run in order on one thread. */
-record CausalAttentionOp(Tape tape, int headSize) {
+record CausalAttentionOp(Tape tape, int headSize, int window) {
     private static final int BLOCK = DecoderOps.MAX_KEPT_ATTENTION;
 
     /** One query head of one sequence. */
@@ -53,16 +53,30 @@ record CausalAttentionOp(Tape tape, int headSize) {
         });
     }
 
-    /** One head's attention weights. The last query sees all keys. */
+    /** One head's attention weights. The last key is the last query's own. */
     private FloatMatrix weights(MatrixView queries, MatrixView keys) {
         FloatMatrix weights = FloatMatrix.zeros(queries.rows(), keys.rows());
         multiplyAdd(queries, keys.transpose(), weights.view());
-        tape.kernels().softmax(weights.view(), true, scale());
+        if (keys.rows() <= window) {
+            tape.kernels().softmax(weights.view(), true, scale());
+        } else {
+            windowedSoftmax(weights);
+        }
         for (int i = 1; i < queries.rows(); i++) {
             int end = i * keys.rows();
             Arrays.fill(weights.values(), end - (queries.rows() - i), end, 0);
         }
         return weights;
+    }
+
+    private void windowedSoftmax(FloatMatrix scores) {
+        for (int i = 0; i < scores.rows(); i++) {
+            int row = i * scores.columns();
+            int end = row + scores.columns() - (scores.rows() - 1 - i);
+            int start = Math.max(row, end - window);
+            Arrays.fill(scores.values(), row, start, 0);
+            tape.kernels().softmax(MatrixView.row(scores.values(), start, end - start), false, scale());
+        }
     }
 
     private MatrixView scoreGradient(float[] weights, MatrixView dy, MatrixView values) {
@@ -105,7 +119,8 @@ record CausalAttentionOp(Tape tape, int headSize) {
     }
 
     private MatrixView shared(FloatMatrix matrix, Block block) {
-        return matrix.view().block(block.head.firstRow, block.head.keyColumn, block.to, headSize);
+        int first = Math.max(0, block.from + 1 - window);
+        return matrix.view().block(block.head.firstRow + first, block.head.keyColumn, block.to - first, headSize);
     }
 
     private void multiplyAdd(MatrixView a, MatrixView b, MatrixView c) {

@@ -42,8 +42,14 @@ record CpuDecoderOps(Tape tape) implements DecoderOps<CpuTensor> {
     }
 
     @Override
-    public CpuTensor causalAttention(CpuTensor queries, CpuTensor keys, CpuTensor values, int headSize, int[] lengths) {
-        return new CausalAttentionOp(tape, headSize).apply(queries, keys, values, lengths);
+    public CpuTensor causalAttention(
+            CpuTensor queries, CpuTensor keys, CpuTensor values, int headSize, int[] lengths, int window) {
+        return new CausalAttentionOp(tape, headSize, window).apply(queries, keys, values, lengths);
+    }
+
+    @Override
+    public CpuTensor multiply(CpuTensor a, CpuTensor b) {
+        return ElementwiseOps.product(tape, a, b);
     }
 
     @Override

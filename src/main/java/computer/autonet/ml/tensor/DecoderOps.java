@@ -18,6 +18,9 @@ public interface DecoderOps<T> {
     /** The CPU holds at most this many logits of {@link #tokenLosses} at a time: 256 MiB. */
     int MAX_LOGITS = 1 << 26;
 
+    /** The window of attention that sees all earlier tokens. */
+    int NO_WINDOW = Integer.MAX_VALUE;
+
     /** {@code x weightᵀ + bias} for weight [out, in]. */
     T project(T x, FrozenMatrix weight, float @Nullable [] bias);
 
@@ -28,7 +31,15 @@ public interface DecoderOps<T> {
     T rotate(T x, RotaryAngles angles);
 
     /** Attention of each token to itself and its predecessors. Consecutive query heads share a head of keys and values. */
-    T causalAttention(T queries, T keys, T values, int headSize, int[] lengths);
+    default T causalAttention(T queries, T keys, T values, int headSize, int[] lengths) {
+        return causalAttention(queries, keys, values, headSize, lengths, NO_WINDOW);
+    }
+
+    /** Causal attention in which each token sees at most {@code window} tokens, itself included. */
+    T causalAttention(T queries, T keys, T values, int headSize, int[] lengths, int window);
+
+    /** The product of operands of equal shape, element by element. */
+    T multiply(T a, T b);
 
     /** {@code gate × sigmoid(gate) × x}, element by element. */
     T swiGlu(T gate, T x);

@@ -51,6 +51,23 @@ final class ElementwiseOps {
         });
     }
 
+    static CpuTensor product(Tape tape, CpuTensor a, CpuTensor b) {
+        if (a.rows() != b.rows() || a.columns() != b.columns()) {
+            throw new IllegalArgumentException("cannot multiply matrices of different shapes");
+        }
+        int size = a.values().length;
+        FloatMatrix y = FloatMatrix.zeros(a.rows(), a.columns());
+        multiply(a.values(), b.values(), y.values(), 0, size);
+        return tape.record(y, List.of(a, b), dy -> {
+            float[] da = new float[size];
+            float[] db = dy.values();
+            multiply(db, b.values(), da, 0, size);
+            multiply(db, a.values(), db, 0, size);
+            a.accumulate(da);
+            b.accumulate(db);
+        });
+    }
+
     static void multiply(float[] a, float[] b, float[] product, int from, int to) {
         for (int i = from; i < to; i++) {
             product[i] = a[i] * b[i];

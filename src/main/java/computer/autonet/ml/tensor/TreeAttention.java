@@ -90,10 +90,13 @@ public final class TreeAttention {
         return path;
     }
 
-    /** The output for the latest extension's tokens. It must be called once for each layer, in order, after each extension. */
-    public CpuTensor attend(int layer, CpuTensor queries, CpuTensor keys, CpuTensor values) {
+    /**
+     * The output for the latest extension's tokens. It must be called once for each layer, in order, after each extension.
+     * A token sees only the last {@code window} tokens of its path.
+     */
+    public CpuTensor attend(int layer, int window, CpuTensor queries, CpuTensor keys, CpuTensor values) {
         if (layer == layers.size()) {
-            layers.add(new Layer(new ArrayList<>(), new ArrayList<>()));
+            layers.add(new Layer(window, new ArrayList<>(), new ArrayList<>()));
         }
         Layer history = layers.get(layer);
         history.keys.add(keys);
@@ -127,7 +130,7 @@ public final class TreeAttention {
     }
 
     /** One layer's keys and values, with a tensor for each extension. */
-    private record Layer(List<CpuTensor> keys, List<CpuTensor> values) {}
+    private record Layer(int window, List<CpuTensor> keys, List<CpuTensor> values) {}
 
     /** One key-value head of one block. Its matrices have a row for each token and query head. */
     private final class Head {
@@ -183,12 +186,13 @@ public final class TreeAttention {
             for (int row = 0; row < q.rows(); row++) {
                 int[] visible = block.visible[row / group];
                 int start = row * k.rows();
-                for (int i = 0; i < visible.length; i++) {
+                int first = Math.max(0, visible.length - layer.window);
+                for (int i = first; i < visible.length; i++) {
                     path[i] = all[start + visible[i]];
                 }
-                tape.kernels().softmax(MatrixView.row(path, 0, visible.length), false, scale);
+                tape.kernels().softmax(MatrixView.row(path, first, visible.length - first), false, scale);
                 Arrays.fill(all, start, start + k.rows(), 0);
-                for (int i = 0; i < visible.length; i++) {
+                for (int i = first; i < visible.length; i++) {
                     all[start + visible[i]] = path[i];
                 }
             }

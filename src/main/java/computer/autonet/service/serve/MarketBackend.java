@@ -8,6 +8,7 @@ import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.PaidAnswer;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.model.bert.Backbones;
 import computer.autonet.ml.model.bert.BertFamily;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
@@ -61,7 +62,9 @@ public record MarketBackend(MarketBuyer buyer, int round, Optional<Amount> maxPr
         return new ServedModel(
                 name,
                 Optional.empty(),
-                embeds ? Optional.of(new PaidEmbeddingModel(this)) : Optional.empty(),
+                embeds
+                        ? Optional.of(new PaidEmbeddingModel(this, Backbones.tokenLimit(Backbones.of(manifest))))
+                        : Optional.empty(),
                 Optional.of(PredictionModel.of(predictor)));
     }
 

@@ -3,23 +3,30 @@ package computer.autonet.service.serve;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.text.TextTokenizer;
 import computer.autonet.ml.inference.MarketJson;
+import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.protocol.process.Result;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Buys text embeddings from a market. */
-record PaidEmbeddingModel(MarketBackend market) implements EmbeddingModel {
-    /** This many texts of any length fit in one request. */
-    private static final int BATCH = InputBatch.MAX_TOKENS / TextTokenizer.MAX_TOKENS;
+/**
+ * Buys text embeddings from a market.
+ *
+ * @param tokenLimit the most tokens that the model reads of a text
+ */
+record PaidEmbeddingModel(MarketBackend market, int tokenLimit) implements EmbeddingModel {
+    private static final int MAX_SPECIAL_TOKENS = 8;
 
     @Override
     public Result embed(List<String> texts, Runnable beforeBatch) {
         List<Result> parts = new ArrayList<>();
-        for (int from = 0; from < texts.size(); from += BATCH) {
+        int[] all = IntStream.range(0, texts.size()).toArray();
+        for (int[] part : NeuralNetwork.split(all, i -> reservedTokens(texts.get(i)), InputBatch.MAX_TOKENS)) {
             beforeBatch.run();
-            List<String> batch = texts.subList(from, Math.min(texts.size(), from + BATCH));
+            List<String> batch = Arrays.stream(part).mapToObj(texts::get).toList();
             parts.add(market.buy(
                     MarketJson.object().put("embed", true).putPOJO("texts", batch),
                     batch.size(),
@@ -34,6 +41,12 @@ record PaidEmbeddingModel(MarketBackend market) implements EmbeddingModel {
         return new Result(
                 parts.stream().flatMap(part -> part.embeddings().stream()).toList(),
                 parts.stream().mapToInt(Result::tokens).sum());
+    }
+
+    /** A token covers at least a byte. Short texts reserve more, which keeps the answer small. */
+    private int reservedTokens(String text) {
+        int bound = text.getBytes(StandardCharsets.UTF_8).length + MAX_SPECIAL_TOKENS;
+        return Math.min(tokenLimit, Math.max(TextTokenizer.MAX_TOKENS, bound));
     }
 
     private static float[] vector(JsonNode numbers) {

@@ -1,12 +1,9 @@
 package computer.autonet.service.serve;
 
-import static computer.autonet.support.JsonMappers.JSON;
-
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.ml.language.LanguageModels;
-import computer.autonet.ml.model.bert.BertConfig;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.ModelDefinition;
@@ -16,8 +13,6 @@ import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
-import computer.autonet.terminal.CliException;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -36,7 +31,7 @@ public record ServedModelLoader(int threads, Quantization quantization, Consumer
         if (!hubName && (ModelFolder.holdsModel(folder) || !Files.exists(folder.resolve(ModelHub.CONFIG)))) {
             return open(name, ModelFolder.read(folder));
         }
-        if (!isEncoder(new ModelHub(System.getenv(), progress).file(source, ModelHub.CONFIG))) {
+        if (!PretrainedModel.isEncoder(source, new ModelHub(System.getenv(), progress))) {
             return open(name, LanguageModels.load(source, quantization, progress));
         }
         var pretrained = new PretrainedModel(PretrainedModel.fetch(source, progress));
@@ -46,15 +41,6 @@ public record ServedModelLoader(int threads, Quantization quantization, Consumer
                 Optional.empty(),
                 Optional.of(new LocalEmbeddingModel(encoder, pretrained.textFiles(), encoder)),
                 Optional.empty());
-    }
-
-    private static boolean isEncoder(Path config) {
-        try {
-            return BertConfig.isEncoder(
-                    JSON.readTree(config.toFile()).path("model_type").asText());
-        } catch (IOException e) {
-            throw CliException.io("MODEL_MALFORMED", config, e);
-        }
     }
 
     /** Downloads a project's model, so that requests never wait for a node's training thread. */

@@ -26,12 +26,20 @@ import org.junit.jupiter.api.io.TempDir;
 class TransformersReferenceTest {
     /** The LoRA targets to try, by {@code model_type}. */
     private static final Map<String, List<String>> VARIANTS = new TreeMap<>(Map.of(
-            "llama", List.of("all-linear"),
-            "mistral", List.of("k_proj", "mlp.down_proj"),
-            "qwen2", List.of(),
-            "qwen3", List.of("all-linear"),
-            "smollm3", List.of(),
-            "gpt2", List.of("all-linear")));
+            "llama",
+            List.of("all-linear"),
+            "mistral",
+            List.of("k_proj", "mlp.down_proj"),
+            "qwen2",
+            List.of(),
+            "qwen3",
+            List.of("all-linear"),
+            "smollm3",
+            List.of(),
+            "gemma3_text",
+            List.of("all-linear"),
+            "gpt2",
+            List.of("all-linear")));
 
     @TempDir
     Path folder;

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** LLAMA-05 */
 class CachedAttentionTest {
-    private static final int TOKENS = 75;
+    private static final int TOKENS = 140;
     private static final int HEADS = 2;
 
     private final SplittableRandom random = new SplittableRandom(1);
@@ -20,15 +20,20 @@ class CachedAttentionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 3", "64, 1", "40, 5"})
-    void anyDivisionAndForkGivesTheBitsOfTraining(int headSize, int group) {
+    @CsvSource({"10, 3, 999", "64, 1, 999", "40, 5, 999", "10, 1, 1", "10, 1, 5", "40, 4, 32", "10, 3, 71"})
+    void anyDivisionAndForkGivesTheBitsOfTraining(int headSize, int group, int window) {
         FloatMatrix queries = FloatMatrix.uniform(TOKENS, HEADS * group * headSize, 2, random);
         FloatMatrix keys = FloatMatrix.uniform(TOKENS, HEADS * headSize, 2, random);
         FloatMatrix values = FloatMatrix.uniform(TOKENS, HEADS * headSize, 2, random);
         var ops = new CpuOps(1);
         FloatMatrix expected = ops.decoder()
                 .causalAttention(
-                        ops.constant(queries), ops.constant(keys), ops.constant(values), headSize, new int[] {TOKENS})
+                        ops.constant(queries),
+                        ops.constant(keys),
+                        ops.constant(values),
+                        headSize,
+                        new int[] {TOKENS},
+                        window)
                 .matrix();
         for (Kernels kernels : KernelsTest.kernels().toList()) {
             var cache = new KeyValueCache(1, HEADS, headSize);
@@ -37,7 +42,12 @@ class CachedAttentionTest {
                 var attention = new CachedAttention(kernels, 2);
                 attention.add(cache, to - from);
                 assertThat(attention
-                                .attend(0, rows(queries, from, to), rows(keys, from, to), rows(values, from, to))
+                                .attend(
+                                        0,
+                                        window,
+                                        rows(queries, from, to),
+                                        rows(keys, from, to),
+                                        rows(values, from, to))
                                 .values())
                         .isEqualTo(rows(expected, from, to));
                 from = Math.max(1, to - 2);
@@ -47,11 +57,22 @@ class CachedAttentionTest {
     }
 
     @Test
+    void anOverflowDoesNotOutliveItsWindow() {
+        float[] values = {Float.POSITIVE_INFINITY, 1, 2, 3, 4, 5};
+        var attention = new CachedAttention(1);
+        attention.add(new KeyValueCache(1, 1, 2), 3);
+        assertThat(attention.attend(0, 2, new float[6], new float[6], values).values())
+                .endsWith(3, 4);
+    }
+
+    @Test
     void anOverflowDoesNotReachEarlierTokens() {
         float[] values = {1, 2, Float.POSITIVE_INFINITY, 4};
         var attention = new CachedAttention(1);
         attention.add(new KeyValueCache(1, 1, 2), 2);
-        assertThat(attention.attend(0, new float[4], new float[4], values).values())
+        assertThat(attention
+                        .attend(0, DecoderOps.NO_WINDOW, new float[4], new float[4], values)
+                        .values())
                 .containsExactly(1, 2, Float.POSITIVE_INFINITY, 3);
     }
 }

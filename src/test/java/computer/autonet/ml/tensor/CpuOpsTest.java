@@ -129,6 +129,7 @@ class CpuOpsTest {
                         random.apply(tokens, 12), random.apply(tokens, 6), random.apply(tokens, 6), 6, new int[] {tokens
                         });
             }
+            case "multiply" -> ops.multiply(random.apply(9, 31), random.apply(9, 31));
             case "swiGlu" -> ops.swiGlu(random.apply(9, 31), random.apply(9, 31));
             case "tanhGelu" -> ops.tanhGelu(random.apply(9, 31));
             case "recomputed" -> {

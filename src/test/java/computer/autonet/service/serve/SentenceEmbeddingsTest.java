@@ -5,11 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.data.text.SentenceTokenizer;
+import computer.autonet.ml.inference.BaseFunctions;
+import computer.autonet.ml.inference.MarketJson;
+import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.model.bert.SentenceEncoder;
+import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.PythonPeer;
+import computer.autonet.testkit.TinyCheckpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** KERNEL-12 */
 class SentenceEmbeddingsTest {
@@ -74,6 +83,37 @@ class SentenceEmbeddingsTest {
                 .isEqualTo(cls);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"MODERN_BERT", "QWEN3_EMBEDDING"})
+    void aNewerEncoderGivesOneVectorForALongTextWhenServedTrainedOrSold(TinyCheckpoint tiny) throws IOException {
+        Path encoder = tiny.write(folder.resolve("encoder"));
+        String start = "a".repeat(515);
+        List<float[]> served = embed(encoder, start + "good", start + "poor");
+        assertThat(served.get(0)).isNotEqualTo(served.get(1));
+        assertThat(embed(trainOn(encoder, "trained"), start + "good").get(0)).isEqualTo(served.get(0));
+
+        var local = BaseFunctions.of(encoder.toString(), note -> {});
+        var function = (MarketFunction.Model) local.function();
+        try (var sold =
+                MarketModelLoader.open(function.manifest(), function.parameters(local.blobs()), local.blobs(), 1)) {
+            var request = MarketJson.object().put("embed", true).putPOJO("texts", List.of(start + "good"));
+            JsonNode answer = MarketJson.read(
+                    sold.answer(MarketJson.write(request), 1, () -> false).bytes());
+            assertThat(JSON.treeToValue(answer.at("/predictions/0/embedding"), float[].class))
+                    .isEqualTo(served.get(0));
+        }
+    }
+
+    @Test
+    void aTruncatedTextKeepsTheEndTokenThatIsPooled() throws IOException {
+        Path model = TinyCheckpoint.QWEN3_EMBEDDING.write(folder);
+        try (var tokenizer = new SentenceTokenizer(
+                new PretrainedModel(model).textFiles(),
+                SentenceEncoder.pretrained(model, 1).maxTokens())) {
+            assertThat(tokenizer.encode("a".repeat(5_000))).hasSize(4_096).endsWith('a', 257);
+        }
+    }
+
     @Test
     void longTextsAreTruncatedAndLowerCasedAsDeclared() throws IOException {
         Path encoder = tiny("encoder");
@@ -90,6 +130,7 @@ class SentenceEmbeddingsTest {
     @CsvSource(delimiter = '|', textBlock = """
             1_Pooling/config.json | {"pooling_mode_max_tokens": true, "pooling_mode_mean_tokens": false} | the pooling 'max_tokens'
             1_Pooling/config.json | {"pooling_mode_cls_token": true} | 'cls_token and mean_tokens'
+            1_Pooling/config.json | {"pooling_mode": "lasttoken"} | the pooling 'lasttoken'
             config_sentence_transformers.json | {"default_prompt_name": "query"} | a default prompt
             modules.json | [{"type": "sentence_transformers.models.Transformer"}, {"type": "sentence_transformers.models.Dense"}] | models.Dense
             """)
@@ -123,6 +164,16 @@ class SentenceEmbeddingsTest {
             }
             model = declare(folder, CLS);
         }
+        assertSameVectors(model);
+    }
+
+    @Test
+    @Tag("models")
+    void qwen3EmbeddingGivesTheVectorsOfSentenceTransformers() throws Exception {
+        assertSameVectors(TinyCheckpoint.QWEN3_EMBEDDING.write(folder));
+    }
+
+    private void assertSameVectors(Path model) throws Exception {
         String[] texts = {
             "The cat sits outside",
             "  Überweisung fehlgeschlagen\n",

@@ -10,6 +10,7 @@ import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.data.text.SamplingDefaults;
 import computer.autonet.ml.model.ConfigFile;
+import computer.autonet.ml.model.LocalAttention;
 import computer.autonet.ml.model.llama.RestoredConfig;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.support.JsonMappers;
@@ -97,7 +98,10 @@ final class MergedConfigs {
                     "give as --base the model that was trained, or leave it out");
         }
         // Ollama and transformers 4 silently ignore the form of transformers 5.
-        if (config.remove("rope_parameters") instanceof ObjectNode rope) {
+        if (config.remove("rope_parameters") instanceof ObjectNode parameters) {
+            Optional.ofNullable(parameters.path(LocalAttention.SLIDING).get("rope_theta"))
+                    .ifPresent(theta -> config.set("rope_local_base_freq", theta));
+            ObjectNode rope = parameters.get(LocalAttention.FULL) instanceof ObjectNode global ? global : parameters;
             Optional.ofNullable(rope.remove("rope_theta")).ifPresent(theta -> config.set("rope_theta", theta));
             config.set("rope_scaling", rope.has("factor") ? rope : config.nullNode());
         }

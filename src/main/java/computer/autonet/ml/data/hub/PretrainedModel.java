@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import computer.autonet.ml.data.text.SentenceTokenizer;
 import computer.autonet.ml.model.ConfigFile;
+import computer.autonet.ml.model.bert.Backbones;
 import computer.autonet.ml.model.bert.BertConfig;
 import computer.autonet.ml.model.bert.SentenceModules;
 import computer.autonet.port.training.ExampleSchema;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,6 +29,7 @@ public record PretrainedModel(Path folder) {
 
     private static final String TOKENIZER_CONFIG = "tokenizer_config.json";
     private static final long MAX_CONFIG_BYTES = 4 << 20;
+    private static final int SHORTEST_TEXT = 2;
 
     /** The folder of a model, which is downloaded if necessary. Its architecture and size are checked before its weights are fetched. */
     public static Path fetch(String nameOrFolder, Consumer<String> progress) {
@@ -38,7 +39,8 @@ public record PretrainedModel(Path folder) {
     /** The same for training; a {@code loraRank} above 0 needs more memory. */
     public static Path fetch(String nameOrFolder, int loraRank, ModelHub hub) {
         Path config = hub.file(nameOrFolder, ModelHub.CONFIG);
-        parse(config).requireRoom(loraRank);
+        boolean decoder = isEmbeddingDecoder(nameOrFolder, hub);
+        Backbones.describe(config.resolveSibling("")).requireRoom(SHORTEST_TEXT, loraRank);
         hub.file(nameOrFolder, ModelHub.TOKENIZER);
         if (hub.optionalFile(nameOrFolder, SentenceModules.MODULES, MAX_CONFIG_BYTES)
                 .isPresent()) {
@@ -47,8 +49,27 @@ public record PretrainedModel(Path folder) {
                 var unused = hub.optionalFile(nameOrFolder, name, MAX_CONFIG_BYTES);
             }
         }
-        hub.file(nameOrFolder, ModelHub.WEIGHTS);
+        if (decoder) {
+            PretrainedDecoder.fetchWeights(nameOrFolder, hub);
+        } else {
+            hub.file(nameOrFolder, ModelHub.WEIGHTS);
+        }
         return config.resolveSibling("");
+    }
+
+    /** Whether a model embeds texts instead of generating them. It need not be supported. Fetches only configuration files. */
+    public static boolean isEncoder(String nameOrFolder, ModelHub hub) {
+        JsonNode config = ConfigFile.read(hub.file(nameOrFolder, ModelHub.CONFIG));
+        return BertConfig.isEncoder(config.path("model_type").asText()) || isEmbeddingDecoder(nameOrFolder, hub);
+    }
+
+    /** The config of Qwen3-Embedding is that of a language model. */
+    static boolean isEmbeddingDecoder(String nameOrFolder, ModelHub hub) {
+        Path folder = hub.file(nameOrFolder, ModelHub.CONFIG).resolveSibling("");
+        return Backbones.hasDecoder(folder)
+                && hub.optionalFile(nameOrFolder, SentenceModules.MODULES, MAX_CONFIG_BYTES)
+                        .isPresent()
+                && Backbones.hasPooledDecoder(folder);
     }
 
     /** The encoder of a text model for which the user named none. */
@@ -74,7 +95,9 @@ public record PretrainedModel(Path folder) {
                         tokenizer(),
                         SentenceModules.TEXT_CONFIG,
                         SentenceTokenizer.configFile(
-                                optionalConfig(SentenceModules.TEXT_CONFIG), optionalConfig(TOKENIZER_CONFIG)))
+                                optionalConfig(SentenceModules.TEXT_CONFIG),
+                                optionalConfig(TOKENIZER_CONFIG),
+                                Backbones.tokenLimit(Backbones.describe(folder))))
                 : Map.of(ModelHub.TOKENIZER, tokenizer());
     }
 
@@ -83,15 +106,11 @@ public record PretrainedModel(Path folder) {
     }
 
     public int vocabulary() {
-        return parse(folder.resolve(ModelHub.CONFIG)).shape().vocabulary();
+        return Backbones.describe(folder).vocabulary();
     }
 
     public int maxTokens() {
-        return parse(folder.resolve(ModelHub.CONFIG)).maxTokens();
-    }
-
-    private static BertConfig parse(Path config) {
-        return BertConfig.parse(new String(read(config), StandardCharsets.UTF_8));
+        return Backbones.describe(folder).positions();
     }
 
     private static byte[] read(Path file) {

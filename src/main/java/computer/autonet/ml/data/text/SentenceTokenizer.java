@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Tables;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.model.bert.SentenceModules;
+import computer.autonet.port.training.ExampleSchema;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -29,16 +30,14 @@ public final class SentenceTokenizer implements AutoCloseable {
      * Loads the tokenizer.
      *
      * @param files the model's preprocessing files
-     * @param positions the longest sequence that the encoder reads
+     * @param positions the longest sequence that the encoder embeds
      */
     public SentenceTokenizer(Map<String, byte[]> files, int positions) {
         configured = files.containsKey(SentenceModules.TEXT_CONFIG);
         JsonNode config = configured ? parse(Tables.at(files, SentenceModules.TEXT_CONFIG)) : JSON.createObjectNode();
         lowerCase = config.path(LOWER_CASE).asBoolean();
-        maxTokens = Math.min(
-                Math.min(TextTokenizer.MAX_TOKENS, positions),
-                config.path(LENGTH).asInt(positions));
-        tokenizer = new TextTokenizer(Tables.at(files, "tokenizer.json"), maxTokens);
+        maxTokens = Math.min(positions, config.path(LENGTH).asInt(positions));
+        tokenizer = new TextTokenizer(Tables.at(files, "tokenizer.json"), maxTokens, ExampleSchema.MAX_TOKENS);
     }
 
     private static JsonNode parse(byte[] json) {
@@ -54,12 +53,12 @@ public final class SentenceTokenizer implements AutoCloseable {
     }
 
     /** The preprocessing file for a folder's own {@code config}, which may leave the length to the tokenizer's. */
-    public static byte[] configFile(JsonNode config, JsonNode tokenizerConfig) {
+    public static byte[] configFile(JsonNode config, JsonNode tokenizerConfig, int limit) {
         double length = config.hasNonNull(LENGTH)
                 ? config.get(LENGTH).asDouble()
-                : tokenizerConfig.path("model_max_length").asDouble(TextTokenizer.MAX_TOKENS);
+                : tokenizerConfig.path("model_max_length").asDouble(limit);
         return JSON.createObjectNode()
-                .put(LENGTH, (int) Math.min(length, TextTokenizer.MAX_TOKENS))
+                .put(LENGTH, (int) Math.min(length, limit))
                 .put(LOWER_CASE, config.path(LOWER_CASE).asBoolean())
                 .toString()
                 .getBytes(StandardCharsets.UTF_8);

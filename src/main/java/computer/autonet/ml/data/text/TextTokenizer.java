@@ -33,11 +33,15 @@ public final class TextTokenizer implements AutoCloseable {
 
     /** Loads the content of a {@code tokenizer.json}. Its own padding and truncation are overridden. */
     public TextTokenizer(byte[] definition, int maxTokens) {
-        if (maxTokens < MIN_TOKENS || maxTokens > MAX_TOKENS) {
+        this(definition, maxTokens, MAX_TOKENS);
+    }
+
+    TextTokenizer(byte[] definition, int maxTokens, int limit) {
+        if (maxTokens < MIN_TOKENS || maxTokens > limit) {
             throw new DataException(
                     Reason.MODEL_UNSUPPORTED,
                     "the model reads texts of " + maxTokens + " tokens",
-                    "use " + MIN_TOKENS + " to " + MAX_TOKENS);
+                    "use " + MIN_TOKENS + " to " + limit);
         }
         tokenizer = load(
                 definition,
@@ -48,6 +52,8 @@ public final class TextTokenizer implements AutoCloseable {
                         "true",
                         "stride",
                         "0",
+                        "modelMaxLength",
+                        Integer.toString(limit),
                         "maxLength",
                         Integer.toString(maxTokens)));
     }

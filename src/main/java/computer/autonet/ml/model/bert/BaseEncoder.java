@@ -1,8 +1,10 @@
 package computer.autonet.ml.model.bert;
 
+import computer.autonet.ml.model.FrozenBlobs;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.model.NeuralNetwork;
+import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
@@ -21,27 +23,25 @@ public final class BaseEncoder {
     /** Reads a Hugging Face folder. The weights are cut into the same blobs as for a training. */
     public static ModelFamily.Design read(Path folder, Map<String, BlobRef> textFiles) {
         Pooling pooling = SentenceEncoder.declaredPooling(folder);
-        var source = new PretrainedEncoder(folder);
-        Map<String, byte[]> frozen = FrozenWeights.encode(source.shape().tensors(), source::read);
-        Map<String, BlobRef> blobs = new TreeMap<>();
-        frozen.forEach((name, content) -> blobs.put(name, BlobRef.of(content)));
-        return new ModelFamily.Design(manifest(source.shape(), pooling, 0).withFiles(blobs, textFiles), frozen);
+        TextBackbone.Checkpoint source = Backbones.open(folder);
+        ModelManifest manifest = manifest(source.backbone(), pooling, 0);
+        FrozenBlobs frozen = source.weights().get();
+        return new ModelFamily.Design(manifest.withFiles(frozen.references(), textFiles), frozen.contents());
     }
 
     /** The encoder under a model's head, without anything that was learned from the data. */
     public static ModelManifest of(ModelManifest model) {
         var settings = new ModelSettings(model.settings());
         int length = model.schema().input().textPart().orElseThrow().maxLength();
-        return manifest(EncoderShape.read(settings), Pooling.read(settings), length)
-                .withFiles(model.frozen(), Map.of());
+        return manifest(Backbones.of(model), Pooling.read(settings), length).withFiles(model.frozen(), Map.of());
     }
 
     /** The number of features of one text. */
     public static int width(ModelManifest model) {
-        return EncoderShape.read(new ModelSettings(model.settings())).width();
+        return Backbones.of(model).width();
     }
 
-    private static ModelManifest manifest(EncoderShape shape, Pooling pooling, int minLength) {
+    private static ModelManifest manifest(TextBackbone shape, Pooling pooling, int minLength) {
         int length = Math.max(minLength, Math.min(shape.positions(), BertNetwork.MICRO_BATCH_TOKENS));
         int typical = Math.min(length, TYPICAL_TOKENS);
         Map<String, String> settings = new TreeMap<>(

@@ -1,14 +1,9 @@
 package computer.autonet.ml.model.bert;
 
-import static computer.autonet.support.JsonMappers.JSON;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.weights.Safetensors;
-import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingException.Reason;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -19,32 +14,25 @@ import java.util.List;
  * @param tokenTypes rows of the token type embeddings; 0 if there are none
  */
 public record BertConfig(String type, EncoderShape shape, int firstPosition, int tokenTypes) {
-    private static final List<String> TYPES = List.of("bert", "distilbert", "mpnet", "roberta", "xlm-roberta");
+    private static final List<String> TYPES =
+            List.of("bert", "distilbert", ModernBertConfig.TYPE, "mpnet", "roberta", "xlm-roberta");
 
     /** Whether a {@code model_type} names a text encoder, supported or not. */
     public static boolean isEncoder(String type) {
         return TYPES.contains(type) || type.contains("bert");
     }
 
-    /** Parses the file's text; throws RECIPE_INVALID, naming the supported architectures, for any other. */
-    public static BertConfig parse(String json) {
-        return parse(json.getBytes(StandardCharsets.UTF_8));
-    }
-
-    static BertConfig parse(byte[] json) {
-        JsonNode config;
-        try {
-            config = JSON.readTree(json);
-        } catch (IOException e) {
-            throw new TrainingException(
-                    Reason.RECIPE_INVALID, "config.json is not valid JSON", "download the model again", e);
-        }
+    /** Throws RECIPE_INVALID, naming the supported architectures, for any other. */
+    static BertConfig parse(JsonNode config) {
         String type = config.path("model_type").asText();
         if (!TYPES.contains(type)) {
             throw unsupported(
                     type.isEmpty()
                             ? "config.json has no model_type"
                             : "architecture " + Safetensors.quote(type) + " is not supported");
+        }
+        if (type.equals(ModernBertConfig.TYPE)) {
+            return new BertConfig(type, ModernBertConfig.parse(config).shape(), 0, 0);
         }
         boolean distilled = type.equals("distilbert");
         requireDefault(config, distilled ? "activation" : "hidden_act", "gelu");
@@ -70,36 +58,25 @@ public record BertConfig(String type, EncoderShape shape, int firstPosition, int
                 distilled || mpnet ? 0 : config.path("type_vocab_size").asInt(2));
     }
 
-    /** The longest sequence that the model reads, special tokens included. */
-    public int maxTokens() {
-        return shape.positions();
-    }
-
-    private static int size(JsonNode config, String key) {
+    static int size(JsonNode config, String key) {
         if (!config.path(key).isInt() || config.path(key).asInt() < 0) {
             throw unsupported("config.json has no whole number for " + key);
         }
         return config.path(key).asInt();
     }
 
-    private static void requireDefault(JsonNode config, String key, String supported) {
+    static void requireDefault(JsonNode config, String key, String supported) {
         String value = config.path(key).asText(supported);
         if (!value.equals(supported)) {
             throw unsupported(key + " " + Safetensors.quote(value) + " is not supported, only " + supported);
         }
     }
 
-    private static TrainingException unsupported(String problem) {
+    static TrainingException unsupported(String problem) {
         return new TrainingException(
                 Reason.RECIPE_INVALID,
                 problem,
                 "use a BERT-family encoder (" + String.join(", ", TYPES)
-                        + "), such as sentence-transformers/all-MiniLM-L6-v2");
-    }
-
-    /** Refuses an encoder that would not fit the heap even with the shortest texts. */
-    public void requireRoom(int loraRank) {
-        BertFamily.requireFits(
-                shape, new ExampleSchema.Tokens(shape.vocabulary(), Math.min(2, shape.positions())), loraRank);
+                        + "), such as sentence-transformers/all-MiniLM-L6-v2, or Qwen3-Embedding with its modules.json");
     }
 }

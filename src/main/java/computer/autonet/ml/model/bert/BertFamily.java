@@ -8,6 +8,7 @@ import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.Objective;
 import computer.autonet.ml.model.RandomExamples;
+import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.EncodedExamples;
@@ -16,13 +17,11 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingException.Reason;
 import computer.autonet.process.host.Request;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
-import java.util.function.BiFunction;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
@@ -47,7 +46,7 @@ public final class BertFamily extends CpuFamily {
     @Override
     public Design design(Request request) {
         requireSupported(request.sample().schema());
-        var pretrained = new PretrainedEncoder(request.pretrained()
+        var pretrained = Backbones.open(request.pretrained()
                 .orElseThrow(() -> new TrainingException(
                         Reason.RECIPE_INVALID,
                         "text needs a pretrained encoder",
@@ -56,7 +55,7 @@ public final class BertFamily extends CpuFamily {
         Pooling pooling = request.preprocessing().containsKey(SentenceModules.TEXT_CONFIG)
                 ? SentenceModules.read(request.pretrained().orElseThrow()).pooling()
                 : Pooling.MEAN;
-        return design(request, pretrained.shape(), pooling, headPenalty(request), pretrained::read);
+        return design(request, pretrained, pooling, headPenalty(request));
     }
 
     private static boolean hasColumns(ExampleSchema schema) {
@@ -73,12 +72,8 @@ public final class BertFamily extends CpuFamily {
                 : penalty(request, 18, 0.05);
     }
 
-    private Design design(
-            Request request,
-            EncoderShape shape,
-            Pooling pooling,
-            double penalty,
-            BiFunction<String, int[], float[]> weights) {
+    private Design design(Request request, TextBackbone.Checkpoint pretrained, Pooling pooling, double penalty) {
+        TextBackbone shape = pretrained.backbone();
         if (request.loraRank() < 0 || request.loraRank() > MAX_LORA_RANK) {
             throw new TrainingException(
                     Reason.RECIPE_INVALID,
@@ -99,18 +94,19 @@ public final class BertFamily extends CpuFamily {
                                 .mapToLong(i -> sample.tokens(i).length)
                                 .sum()
                         / sample.count());
-        return assemble(request, settings, penalty, FrozenWeights.encode(shape.tensors(), weights));
+        return assemble(request, settings, penalty, pretrained.weights().get());
     }
 
     /** A model with seeded random frozen weights: it costs as much as a pretrained one and needs no download. */
     public Design withRandomWeights(EncoderShape shape, EncodedExamples sample, int loraRank) {
         var random = new SplittableRandom(1);
-        return design(RandomExamples.request(sample, loraRank), shape, Pooling.MEAN, 0.01, (name, dimensions) -> {
+        TextBackbone.Checkpoint pretrained = shape.withWeights((name, dimensions) -> {
             int columns = dimensions[dimensions.length - 1];
-            double bound = name.endsWith("LayerNorm.weight") ? 1.5 : Math.sqrt(3.0 / columns);
+            double bound = dimensions.length == 1 && name.endsWith(".weight") ? 1.5 : Math.sqrt(3.0 / columns);
             return FloatMatrix.uniform(dimensions.length == 1 ? 1 : dimensions[0], columns, bound, random)
                     .values();
         });
+        return design(RandomExamples.request(sample, loraRank), pretrained, Pooling.MEAN, 0.01);
     }
 
     @Override
@@ -126,7 +122,7 @@ public final class BertFamily extends CpuFamily {
         var settings = new ModelSettings(manifest.settings());
         int tokens = settings.integer(TYPICAL_TOKENS, 1, ExampleSchema.MAX_TOKENS);
         return OptionalLong.of(
-                FeatureCache.capacity(tokens + EncoderShape.read(settings).width()));
+                FeatureCache.capacity(tokens + Backbones.of(manifest).width()));
     }
 
     @Override
@@ -145,24 +141,25 @@ public final class BertFamily extends CpuFamily {
         requireSupported(manifest.schema());
         int loraRank = new ModelSettings(manifest.settings()).integer(LORA_RANK, 0, MAX_LORA_RANK);
         int length = manifest.schema().input().textPart().orElseThrow().maxLength();
-        return loraRank == 0 ? Optional.empty() : Optional.of(EncoderFootprint.of(manifest, length, loraRank));
+        return loraRank == 0 || !(Backbones.of(manifest) instanceof EncoderShape)
+                ? Optional.empty()
+                : Optional.of(EncoderFootprint.of(manifest, length, loraRank));
     }
 
     @Override
     public IntToLongFunction costByLength(ModelManifest manifest) {
-        EncoderShape shape = EncoderShape.read(new ModelSettings(manifest.settings()));
+        TextBackbone shape = Backbones.of(manifest);
         return tokens -> shape.cost(tokens) + manifest.parameterCount();
     }
 
     @Override
     protected NeuralNetwork network(ExampleSchema schema, ModelSettings settings, FrozenWeights frozen) {
         ExampleSchema.Tokens tokens = schema.input().textPart().orElseThrow();
-        EncoderShape shape = EncoderShape.read(settings);
+        TextBackbone shape = Backbones.read(settings, frozen.storedBytes());
         int loraRank = settings.integer(LORA_RANK, 0, MAX_LORA_RANK);
         requireFits(shape, tokens, loraRank);
-        frozen.declare(shape.tensors());
         return new BertNetwork(
-                new BertEncoder(shape, frozen, loraRank, Pooling.read(settings)),
+                new PooledEncoder(shape, frozen, loraRank, Pooling.read(settings)),
                 schema.input()
                         .featurePart()
                         .<TextHead>map(features -> JointHead.read(features, settings))
@@ -172,7 +169,7 @@ public final class BertFamily extends CpuFamily {
     }
 
     /** Checks the texts against the encoder, and an estimate of the encoder's peak memory against the heap. */
-    static void requireFits(EncoderShape shape, ExampleSchema.Tokens tokens, int loraRank) {
+    private static void requireFits(TextBackbone shape, ExampleSchema.Tokens tokens, int loraRank) {
         if (tokens.vocabulary() > shape.vocabulary() || tokens.maxLength() > shape.positions()) {
             throw new TrainingException(
                     Reason.RECIPE_INVALID,
@@ -180,22 +177,7 @@ public final class BertFamily extends CpuFamily {
                             + ", but the encoder reads " + shape.positions() + " from " + shape.vocabulary(),
                     "use the tokenizer that belongs to this model");
         }
-        long weights = shape.tensors().values().stream()
-                .mapToLong(dimensions -> Arrays.stream(dimensions).reduce(1, Math::multiplyExact))
-                .sum();
-        long perToken = 14L * shape.width() + 3L * shape.intermediate() + (long) shape.heads() * tokens.maxLength();
-        long activations = perToken
-                * Math.max(BertNetwork.MICRO_BATCH_TOKENS, tokens.maxLength())
-                * (loraRank > 0 ? shape.layers() + 1 : 1);
-        // Weights are held as blobs, as floats, and packed for each direction in use. A quarter of the heap stays free.
-        long bytes = Float.BYTES * ((loraRank > 0 ? 4 : 3) * weights + activations) * 4 / 3;
-        if (bytes > Runtime.getRuntime().maxMemory()) {
-            throw new TrainingException(
-                    Reason.ENGINE_UNAVAILABLE,
-                    "this encoder needs a heap of about " + (bytes >> 20) + " MiB, and there are "
-                            + (Runtime.getRuntime().maxMemory() >> 20),
-                    "set AUTONET_HEAP=" + ((bytes >> 30) + 2) + "g, or use a smaller model");
-        }
+        shape.requireRoom(tokens.maxLength(), loraRank);
     }
 
     @Override

@@ -18,14 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A {@link TextHead} on a {@link BertEncoder}. Without LoRA the embeddings never change, so they are cached. */
+/** A {@link TextHead} on a {@link PooledEncoder}. Without LoRA the embeddings never change, so they are cached. */
 final class BertNetwork implements NeuralNetwork, FrozenEncoder {
     static final int MICRO_BATCH_TOKENS = 512;
 
     /** A short text counts as this long, which bounds the logits of a micro-batch. */
     static final int MIN_TOKENS = 4;
 
-    private final BertEncoder encoder;
+    private final PooledEncoder encoder;
     private final TextHead head;
     private final int typicalTokens;
     private final ParameterLayout layout = new ParameterLayout();
@@ -35,15 +35,15 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
     /** A full cache keeps what it has: training cycles through its data, where evicting old entries would miss always. */
     private long cacheBytesLeft = FeatureCache.maxBytes();
 
-    BertNetwork(BertEncoder encoder, TextHead head, int typicalTokens, int outputs) {
+    BertNetwork(PooledEncoder encoder, TextHead head, int typicalTokens, int outputs) {
         this.encoder = encoder;
         this.head = head;
         this.typicalTokens = typicalTokens;
-        encoder.addAdapters(layout);
-        head.addLayers(layout, encoder.shape().width(), outputs);
+        encoder.layers().addAdapters(layout);
+        head.addLayers(layout, encoder.backbone().width(), outputs);
     }
 
-    BertEncoder encoder() {
+    PooledEncoder encoder() {
         return encoder;
     }
 
@@ -54,7 +54,7 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
 
     @Override
     public long costPerExample() {
-        return encoder.shape().cost(typicalTokens) + layout.size();
+        return encoder.backbone().cost(typicalTokens) + layout.size();
     }
 
     @Override
@@ -83,7 +83,8 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
                 }
             }
         }
-        T zeros = ops.constant(FloatMatrix.zeros(indices.length, encoder.shape().width()));
+        T zeros = ops.constant(
+                FloatMatrix.zeros(indices.length, encoder.backbone().width()));
         return head.apply(ops, parameters, zeros, examples, indices);
     }
 
@@ -99,7 +100,7 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
 
     @Override
     public List<float[]> features(Ops<?> ops, EncodedExamples examples, int[] indices) {
-        int width = encoder.shape().width();
+        int width = encoder.backbone().width();
         List<float[]> rows = new ArrayList<>();
         for (int[] part : microBatches(examples, indices)) {
             float[] values =
@@ -119,7 +120,7 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
     }
 
     private FloatMatrix cached(Ops<?> ops, EncodedExamples examples, int[] indices, List<int[]> sequences) {
-        int width = encoder.shape().width();
+        int width = encoder.backbone().width();
         FloatMatrix rows = FloatMatrix.zeros(sequences.size(), width);
         List<Integer> missing = new ArrayList<>();
         for (int i = 0; i < sequences.size(); i++) {

@@ -32,7 +32,7 @@ final class EncoderFootprint {
                 .summaryStatistics();
         long rows = Math.max(BertNetwork.MICRO_BATCH_TOKENS, length);
         long attention = Math.min(DecoderOps.MAX_LOGITS, rows * length * shape.heads());
-        long layer = rows * (14L * shape.width() + 3L * shape.intermediate() + 2L * loraRank + 4) + attention;
+        long layer = rows * (shape.activationsPerToken() + 2L * loraRank + 4) + attention;
         long headWidth = Math.max(
                 Objective.of(manifest.schema()).outputs(),
                 manifest.schema()

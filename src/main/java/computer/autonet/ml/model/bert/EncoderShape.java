@@ -1,14 +1,20 @@
 package computer.autonet.ml.model.bert;
 
+import computer.autonet.ml.model.FrozenBlobs;
 import computer.autonet.ml.model.FrozenWeights;
+import computer.autonet.ml.model.LocalAttention;
 import computer.autonet.ml.model.ModelSettings;
+import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingException.Reason;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * The dimensions of a BERT encoder.
@@ -17,6 +23,7 @@ import java.util.Map;
  * @param positions the longest sequence, in tokens
  * @param epsilon of layer normalization
  * @param relativePositions whether attention has a bias for the distance between tokens, as in MPNet
+ * @param modernBert the local layers if it is a ModernBERT
  */
 public record EncoderShape(
         int layers,
@@ -26,7 +33,10 @@ public record EncoderShape(
         int vocabulary,
         int positions,
         float epsilon,
-        boolean relativePositions) {
+        boolean relativePositions,
+        Optional<LocalAttention> modernBert)
+        implements TextBackbone {
+    private static final String ARCHITECTURE = "architecture";
     private static final String RELATIVE_BUCKETS = "relative_buckets";
 
     static final String WORDS = "embeddings.word_embeddings.weight";
@@ -43,9 +53,25 @@ public record EncoderShape(
         if (width % heads != 0) {
             throw unsupported(width + " hidden units, which its " + heads + " attention heads do not divide");
         }
+        if (modernBert.isPresent() && (relativePositions || width / heads % 2 != 0)) {
+            throw unsupported("rotary positions beside relative ones, or on heads of an odd size");
+        }
         if (!(epsilon > 0 && epsilon <= 1)) {
             throw unsupported("a layer_norm_eps of " + epsilon);
         }
+    }
+
+    /** An encoder with BERT's layers. */
+    public EncoderShape(
+            int layers,
+            int width,
+            int heads,
+            int intermediate,
+            int vocabulary,
+            int positions,
+            float epsilon,
+            boolean relativePositions) {
+        this(layers, width, heads, intermediate, vocabulary, positions, epsilon, relativePositions, Optional.empty());
     }
 
     /** An encoder with absolute positions only. */
@@ -66,6 +92,10 @@ public record EncoderShape(
 
     static EncoderShape read(ModelSettings settings) {
         int max = ExampleSchema.MAX_VOCABULARY;
+        boolean modern = settings.has(ARCHITECTURE);
+        if (modern && !settings.text(ARCHITECTURE).equals(ModernBertConfig.TYPE)) {
+            throw ModelSettings.invalid("setting " + ARCHITECTURE + " is not " + ModernBertConfig.TYPE);
+        }
         return new EncoderShape(
                 settings.integer("layers", 1, max),
                 settings.integer("width", 1, max),
@@ -75,11 +105,12 @@ public record EncoderShape(
                 settings.integer("positions", 1, max),
                 settings.fraction("epsilon"),
                 settings.has(RELATIVE_BUCKETS)
-                        && settings.integer(RELATIVE_BUCKETS, RelativePositions.BUCKETS, RelativePositions.BUCKETS)
-                                > 0);
+                        && settings.integer(RELATIVE_BUCKETS, RelativePositions.BUCKETS, RelativePositions.BUCKETS) > 0,
+                modern ? Optional.of(LocalAttention.read(settings)) : Optional.empty());
     }
 
-    Map<String, Object> toSettings() {
+    @Override
+    public Map<String, Object> toSettings() {
         Map<String, Object> settings = new HashMap<>(Map.of(
                 "layers",
                 layers,
@@ -98,6 +129,10 @@ public record EncoderShape(
         if (relativePositions) {
             settings.put(RELATIVE_BUCKETS, RelativePositions.BUCKETS);
         }
+        modernBert.ifPresent(local -> {
+            settings.put(ARCHITECTURE, ModernBertConfig.TYPE);
+            settings.putAll(local.toSettings());
+        });
         return settings;
     }
 
@@ -106,9 +141,46 @@ public record EncoderShape(
         return FrozenWeights.VALUES_PER_BLOB / width;
     }
 
-    /** Multiply-adds of a forward pass over one sequence. */
-    long cost(int tokens) {
-        return (long) layers * tokens * width * (4L * width + 2L * intermediate + 2L * tokens);
+    @Override
+    public long cost(int tokens) {
+        long feedForward = (modernBert.isPresent() ? 3L : 2L) * intermediate;
+        return (long) layers * tokens * width * (4L * width + feedForward + 2L * tokens);
+    }
+
+    /** The values that a layer computes for a token, without attention weights. */
+    long activationsPerToken() {
+        return modernBert.isPresent() ? 16L * width + 5L * intermediate : 14L * width + 3L * intermediate;
+    }
+
+    @Override
+    public void requireRoom(int maxTokens, int loraRank) {
+        long weights = tensors().values().stream()
+                .mapToLong(dimensions -> Arrays.stream(dimensions).reduce(1, Math::multiplyExact))
+                .sum();
+        long perToken = activationsPerToken() + (long) heads * maxTokens;
+        long activations =
+                perToken * Math.max(BertNetwork.MICRO_BATCH_TOKENS, maxTokens) * (loraRank > 0 ? layers + 1 : 1);
+        // Weights are held as blobs, as floats, and packed for each direction in use. A quarter of the heap stays free.
+        long bytes = Float.BYTES * ((loraRank > 0 ? 4 : 3) * weights + activations) * 4 / 3;
+        if (bytes > Runtime.getRuntime().maxMemory()) {
+            throw new TrainingException(
+                    Reason.ENGINE_UNAVAILABLE,
+                    "this encoder needs a heap of about " + (bytes >> 20) + " MiB, and there are "
+                            + (Runtime.getRuntime().maxMemory() >> 20),
+                    "set AUTONET_HEAP=" + ((bytes >> 30) + 2) + "g, or use a smaller model");
+        }
+    }
+
+    @Override
+    public Layers declare(FrozenWeights frozen, int loraRank) {
+        frozen.declare(tensors());
+        var weights = new EncoderWeights(this, frozen, loraRank);
+        return modernBert.isPresent() ? new ModernBertEncoder(weights, modernBert.get()) : new BertEncoder(weights);
+    }
+
+    /** {@code source} gives each of the {@link #tensors} by its name and shape. */
+    Checkpoint withWeights(BiFunction<String, int[], float[]> source) {
+        return new Checkpoint(this, () -> FrozenBlobs.of(FrozenWeights.encode(tensors(), source)));
     }
 
     static String layer(int index) {
@@ -122,6 +194,10 @@ public record EncoderShape(
             tensors.put(
                     WORDS + "." + first / wordsPerPart(),
                     new int[] {Math.min(wordsPerPart(), vocabulary - first), width});
+        }
+        if (modernBert.isPresent()) {
+            ModernBertEncoder.addTensors(this, tensors);
+            return tensors;
         }
         tensors.put(POSITIONS, new int[] {positions, width});
         tensors.put(TOKEN_TYPE, new int[] {1, width});

@@ -1,11 +1,11 @@
 package computer.autonet.ml.model.bert;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingException.Reason;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,8 +14,6 @@ import java.util.stream.Stream;
 
 /** A Hugging Face model folder, read under the tensor names of {@link EncoderShape#tensors} (KERNEL-08). */
 final class PretrainedEncoder {
-    private static final int MAX_CONFIG_BYTES = 4 << 20;
-
     /** Replacements, in order, that turn a BERT name into DistilBERT's. */
     private static final List<Map.Entry<String, String>> DISTILBERT_NAMES = List.of(
             Map.entry("encoder.", "transformer."),
@@ -35,36 +33,39 @@ final class PretrainedEncoder {
             Map.entry("attention.output.dense", "attention.attn.o"),
             Map.entry("attention.output.LayerNorm", "attention.LayerNorm"));
 
-    private static final Map<String, List<Map.Entry<String, String>>> RENAMED =
-            Map.of("distilbert", DISTILBERT_NAMES, "mpnet", MPNET_NAMES);
+    private static final List<Map.Entry<String, String>> MODERN_BERT_NAMES =
+            List.of(Map.entry("encoder.layer.", "layers."), Map.entry("word_embeddings", "tok_embeddings"));
 
+    /** ModernBERT's fused matrices, and the modules whose rows they hold in turn. */
+    private static final Map<String, List<String>> FUSED = Map.of(
+            "attn.Wqkv",
+            List.of(EncoderWeights.QUERY, EncoderWeights.KEY, EncoderWeights.VALUE),
+            "mlp.Wi",
+            List.of(ModernBertEncoder.GATE, ModernBertEncoder.UP));
+
+    private static final Map<String, List<Map.Entry<String, String>>> RENAMED =
+            Map.of("distilbert", DISTILBERT_NAMES, "mpnet", MPNET_NAMES, ModernBertConfig.TYPE, MODERN_BERT_NAMES);
+
+    private final JsonNode json;
     private final BertConfig config;
     private final Safetensors file;
     private final String prefix;
 
     PretrainedEncoder(Path folder) {
-        ByteBuffer json = map(folder.resolve("config.json"), MAX_CONFIG_BYTES);
-        byte[] text = new byte[json.remaining()];
-        json.get(text);
-        this.config = BertConfig.parse(text);
-        this.file = Safetensors.read(map(folder.resolve("model.safetensors"), Integer.MAX_VALUE));
+        this.json = ConfigFile.read(folder.resolve("config.json"));
+        this.config = BertConfig.parse(json);
+        this.file = open(folder.resolve("model.safetensors"));
         // A model that was saved with a task head has its encoder under such a prefix.
-        this.prefix = Stream.of("bert.", "distilbert.", "mpnet.", "roberta.")
-                .filter(candidate -> file.names().contains(candidate + EncoderShape.WORDS))
+        this.prefix = Stream.of("bert.", "distilbert.", "model.", "mpnet.", "roberta.")
+                .filter(candidate -> file.names().contains(candidate + renamed(EncoderShape.WORDS)))
                 .findFirst()
                 .orElse("");
     }
 
-    private static ByteBuffer map(Path path, int maxBytes) {
+    private static Safetensors open(Path path) {
         String remedy = "use a model folder with config.json and a single model.safetensors";
-        try (FileChannel channel = FileChannel.open(path)) {
-            if (channel.size() > maxBytes) {
-                throw new TrainingException(
-                        Reason.RECIPE_INVALID,
-                        path + " is larger than " + (maxBytes >> 20) + " MiB",
-                        "use a smaller model");
-            }
-            return channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
+        try {
+            return Safetensors.open(path);
         } catch (IOException e) {
             throw new TrainingException(
                     Reason.RECIPE_INVALID, path + (Files.exists(path) ? " cannot be read" : " is missing"), remedy, e);
@@ -80,7 +81,22 @@ final class PretrainedEncoder {
             int part = Integer.parseInt(name.substring(EncoderShape.WORDS.length() + 1));
             return rows(EncoderShape.WORDS, shape().vocabulary(), part * shape().wordsPerPart(), shape[0]);
         }
+        if (shape().modernBert().isPresent()) {
+            for (var fused : FUSED.entrySet()) {
+                List<String> modules = fused.getValue();
+                for (int i = 0; i < modules.size(); i++) {
+                    if (name.contains(modules.get(i))) {
+                        return rows(
+                                name.replace(modules.get(i), fused.getKey()),
+                                modules.size() * shape[0],
+                                i * shape[0],
+                                shape[0]);
+                    }
+                }
+            }
+        }
         return switch (name) {
+            case ModernBertEncoder.FREQUENCIES -> ModernBertConfig.parse(json).frequencies();
             case EncoderShape.POSITIONS ->
                 rows(name, config.firstPosition() + shape[0], config.firstPosition(), shape[0]);
             case EncoderShape.TOKEN_TYPE ->
@@ -95,11 +111,16 @@ final class PretrainedEncoder {
                 .values();
     }
 
-    private String storedName(String name) {
-        String stored = prefix + name;
+    private String renamed(String name) {
+        String stored = name;
         for (Map.Entry<String, String> replacement : RENAMED.getOrDefault(config.type(), List.of())) {
             stored = stored.replace(replacement.getKey(), replacement.getValue());
         }
+        return stored;
+    }
+
+    private String storedName(String name) {
+        String stored = prefix + renamed(name);
         // The original BERT checkpoints keep TensorFlow's names.
         String legacy =
                 stored.replace("LayerNorm.weight", "LayerNorm.gamma").replace("LayerNorm.bias", "LayerNorm.beta");

@@ -3,10 +3,10 @@ package computer.autonet.ml.model.bert;
 import computer.autonet.ml.model.CpuModel;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.NeuralNetwork;
+import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
-import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
 import java.nio.file.Path;
@@ -17,13 +17,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Computes the unit-length sentence embeddings of a BERT encoder. One thread calls it at a time. */
+/** Computes the unit-length sentence embeddings of a text encoder. One thread calls it at a time. */
 public final class SentenceEncoder {
-    private final BertEncoder encoder;
+    private final PooledEncoder encoder;
     private final Function<String, FloatMatrix> adapters;
     private final Backend backend;
 
-    private SentenceEncoder(BertEncoder encoder, Function<String, FloatMatrix> adapters, Backend backend) {
+    private SentenceEncoder(PooledEncoder encoder, Function<String, FloatMatrix> adapters, Backend backend) {
         this.encoder = encoder;
         this.adapters = adapters;
         this.backend = backend;
@@ -32,18 +32,14 @@ public final class SentenceEncoder {
     /** Reads a Hugging Face folder, with the pooling that it declares. */
     public static SentenceEncoder pretrained(Path folder, int threads) {
         Pooling pooling = declaredPooling(folder);
-        var source = new PretrainedEncoder(folder);
-        BertFamily.requireFits(
-                source.shape(),
-                new ExampleSchema.Tokens(
-                        source.shape().vocabulary(),
-                        Math.min(BertNetwork.MICRO_BATCH_TOKENS, source.shape().positions())),
-                0);
-        var frozen = new FrozenWeights(FrozenWeights.encode(source.shape().tensors(), source::read));
-        frozen.declare(source.shape().tensors());
+        TextBackbone.Checkpoint source = Backbones.open(folder);
+        TextBackbone backbone = source.backbone();
+        backbone.requireRoom(Math.min(BertNetwork.MICRO_BATCH_TOKENS, backbone.positions()), 0);
+        var frozen = new FrozenWeights(source.weights().get());
+        var encoder = new PooledEncoder(backbone, frozen, 0, pooling);
         frozen.load();
         return new SentenceEncoder(
-                new BertEncoder(source.shape(), frozen, 0, pooling),
+                encoder,
                 name -> {
                     throw new IllegalStateException("a pretrained encoder has no adapter " + name);
                 },
@@ -71,12 +67,12 @@ public final class SentenceEncoder {
     }
 
     public int width() {
-        return encoder.shape().width();
+        return encoder.backbone().width();
     }
 
-    /** The longest sequence that it reads. */
+    /** The longest sequence that it embeds. */
     public int maxTokens() {
-        return encoder.shape().positions();
+        return Math.min(encoder.backbone().positions(), Backbones.tokenLimit(encoder.backbone()));
     }
 
     /** One embedding per sequence of token ids. {@code beforeBatch} may throw to cancel the rest. */

@@ -26,6 +26,12 @@ public record SentenceModules(Pooling pooling, Optional<String> unsupported) {
 
     private static final String MODE_PREFIX = "pooling_mode_";
 
+    static boolean hasPooling(Path folder) {
+        return Files.exists(folder.resolve(MODULES))
+                && ConfigFile.read(folder.resolve(MODULES)).findValuesAsText("type").stream()
+                        .anyMatch(type -> type.endsWith(".Pooling"));
+    }
+
     public static SentenceModules read(Path folder) {
         if (!Files.exists(folder.resolve(MODULES))) {
             return new SentenceModules(Pooling.MEAN, Optional.empty());
@@ -50,6 +56,9 @@ public record SentenceModules(Pooling pooling, Optional<String> unsupported) {
             return unsupported("a default prompt");
         }
         String mode = mode(ConfigFile.read(folder.resolve(POOLING)));
+        if (mode.equals("lasttoken") && Backbones.hasDecoder(folder)) {
+            return new SentenceModules(Pooling.LAST, Optional.empty());
+        }
         return switch (mode) {
             // Dividing by the square root of the length gives the same direction as the mean.
             case "mean", "mean_tokens", "mean_sqrt_len_tokens" -> new SentenceModules(Pooling.MEAN, Optional.empty());

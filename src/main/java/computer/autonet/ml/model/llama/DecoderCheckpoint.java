@@ -19,7 +19,6 @@ public final class DecoderCheckpoint implements TensorSource {
     public static final String INDEX = "model.safetensors.index.json";
 
     private static final String SINGLE = "model.safetensors";
-    private static final String GPT2_PREFIX = "transformer.";
     private static final int MAX_SHARDS = 64;
 
     private final Path configFile;
@@ -107,9 +106,9 @@ public final class DecoderCheckpoint implements TensorSource {
         return find(stored).orElse(files.get(0)).stored(stored, shape, first, count);
     }
 
-    /** OpenAI's own GPT-2 files have no prefix. */
+    /** A model that was saved without its output layer has no prefix, like OpenAI's GPT-2 and Qwen3-Embedding. */
     private String storedName(String name) {
-        String bare = name.startsWith(GPT2_PREFIX) ? name.substring(GPT2_PREFIX.length()) : name;
+        String bare = name.replaceFirst("^(transformer|model)\\.", "");
         return find(bare).isPresent() ? bare : name;
     }
 

@@ -5,6 +5,7 @@ import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
+import java.util.Optional;
 
 /** Estimates a decoder's device memory (KERNEL-15). Unlike the heap, a device holds every tensor of a layer until the layer ends. */
 final class DecoderFootprint {
@@ -19,7 +20,8 @@ final class DecoderFootprint {
 
     private DecoderFootprint() {}
 
-    static DeviceFootprint of(ModelManifest manifest) {
+    /** Empty if an example can be longer than a sliding window, which devices lack. */
+    static Optional<DeviceFootprint> of(ModelManifest manifest) {
         DecoderShape shape = DecoderShape.of(manifest);
         LoraAdapter lora = LoraAdapter.of(manifest);
         int length = manifest.schema()
@@ -27,6 +29,9 @@ final class DecoderFootprint {
                 .textPart()
                 .map(ExampleSchema.Tokens::maxLength)
                 .orElse(1);
+        if (length > shape.local().window()) {
+            return Optional.empty();
+        }
         long rows = Math.max(LlamaModel.MICRO_BATCH_TOKENS, length);
         long attention = Math.min(DecoderOps.MAX_LOGITS, rows * length * shape.heads());
         long logits = Math.min(DecoderOps.MAX_LOGITS, rows * shape.vocabulary());
@@ -40,8 +45,8 @@ final class DecoderFootprint {
                 .orElseThrow();
         long largest = Math.max(Math.max(attention, logits), Math.max(rows * widest, parameters));
         long stored = BlobRef.totalSize(manifest.frozen());
-        return new DeviceFootprint(
-                stored, Float.BYTES * pass, Math.max(Float.BYTES * largest, largestWeightBytes(shape, stored)));
+        return Optional.of(new DeviceFootprint(
+                stored, Float.BYTES * pass, Math.max(Float.BYTES * largest, largestWeightBytes(shape, stored))));
     }
 
     private static long layerValuesPerToken(DecoderShape shape, LoraAdapter lora) {
@@ -53,7 +58,12 @@ final class DecoderFootprint {
                 .sum();
         long normsAndResiduals = 4L * shape.width();
         long heads = 3L * shape.queryWidth() + 2L * shape.keyWidth() + 2L * shape.heads();
-        return projections + adapters + normsAndResiduals + heads + 2L * shape.intermediate();
+        return projections
+                + adapters
+                + normsAndResiduals
+                + heads
+                + 2L * shape.intermediate()
+                + shape.extraActivations();
     }
 
     /** A manifest names no formats, but every other value takes at least 16 bits of the files. */

@@ -172,6 +172,7 @@ public final class DecoderMemory {
         long perRow = 2L * shape.width()
                 + (shape.architecture() == Architecture.LLAMA ? 1 : 2) * attentionInputs
                 + 2L * shape.intermediate()
+                + shape.extraActivations()
                 + (long) shape.heads() * DecoderOps.MAX_KEPT_ATTENTION
                 + lora.targets().stream()
                         .mapToLong(target -> (long) target.inputs() + lora.rank())

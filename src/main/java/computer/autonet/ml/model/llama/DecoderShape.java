@@ -1,6 +1,8 @@
 package computer.autonet.ml.model.llama;
 
+import computer.autonet.ml.model.LocalAttention;
 import computer.autonet.ml.model.ModelSettings;
+import computer.autonet.ml.tensor.DecoderOps;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
@@ -19,6 +21,7 @@ import java.util.function.ToIntFunction;
  * @param tied whether the embeddings are also the output layer
  * @param biased whether queries, keys and values have a bias, as in Qwen2
  * @param unrotatedLayers has bit {@code i} set if layer {@code i} has no rotary positions, as in SmolLM3
+ * @param local the layers with a sliding window, which only Gemma 3 has
  */
 public record DecoderShape(
         int layers,
@@ -33,9 +36,45 @@ public record DecoderShape(
         boolean tied,
         boolean biased,
         Architecture architecture,
-        long unrotatedLayers) {
+        long unrotatedLayers,
+        LocalAttention local) {
     private static final String ARCHITECTURE = "architecture";
     private static final String UNROTATED_LAYERS = "unrotated_layers";
+
+    /** Gemma 3 has up to 262,208 embeddings. */
+    private static final int MAX_VOCABULARY = 270_000;
+
+    /** A decoder without sliding windows. */
+    public DecoderShape(
+            int layers,
+            int width,
+            int heads,
+            int keyValueHeads,
+            int headSize,
+            int intermediate,
+            int vocabulary,
+            int positions,
+            float epsilon,
+            boolean tied,
+            boolean biased,
+            Architecture architecture,
+            long unrotatedLayers) {
+        this(
+                layers,
+                width,
+                heads,
+                keyValueHeads,
+                headSize,
+                intermediate,
+                vocabulary,
+                positions,
+                epsilon,
+                tied,
+                biased,
+                architecture,
+                unrotatedLayers,
+                LocalAttention.NONE);
+    }
 
     /** A decoder with Llama's layers. */
     public DecoderShape(
@@ -73,7 +112,7 @@ public record DecoderShape(
         requireRange("key-value heads", keyValueHeads, heads);
         requireRange("units per head", headSize, 256);
         requireRange("intermediate units", intermediate, 16_384);
-        requireRange("vocabulary entries", vocabulary, 1 << 18);
+        requireRange("vocabulary entries", vocabulary, MAX_VOCABULARY);
         requireRange("positions", positions, ExampleSchema.MAX_TOKENS);
         if (heads % keyValueHeads != 0 || headSize % 2 != 0) {
             throw unsupported(heads + " heads of size " + headSize + " on " + keyValueHeads
@@ -108,6 +147,8 @@ public record DecoderShape(
 
     static DecoderShape read(ModelSettings settings) {
         ToIntFunction<String> size = name -> settings.integer(name, 1, ExampleSchema.MAX_VOCABULARY);
+        Architecture architecture =
+                settings.has(ARCHITECTURE) ? architecture(settings.text(ARCHITECTURE)) : Architecture.LLAMA;
         return new DecoderShape(
                 size.applyAsInt("layers"),
                 size.applyAsInt("width"),
@@ -120,23 +161,18 @@ public record DecoderShape(
                 settings.fraction("epsilon"),
                 settings.integer("tied", 0, 1) == 1,
                 settings.integer("biased", 0, 1) == 1,
-                settings.has(ARCHITECTURE) ? architecture(settings.text(ARCHITECTURE)) : Architecture.LLAMA,
-                settings.has(UNROTATED_LAYERS) ? mask(settings.text(UNROTATED_LAYERS)) : 0);
+                architecture,
+                settings.has(UNROTATED_LAYERS) ? settings.mask(UNROTATED_LAYERS) : 0,
+                architecture == Architecture.GEMMA3 ? LocalAttention.read(settings) : LocalAttention.NONE);
     }
 
     private static Architecture architecture(String name) {
         return switch (name) {
             case "qwen3" -> Architecture.QWEN3;
+            case "gemma3" -> Architecture.GEMMA3;
             case "gpt2" -> Architecture.GPT2;
             default -> throw ModelSettings.invalid("architecture " + Safetensors.quote(name) + " is unknown");
         };
-    }
-
-    private static long mask(String text) {
-        if (!text.matches("[0-9a-f]{1,16}")) {
-            throw ModelSettings.invalid("setting " + UNROTATED_LAYERS + " is not a hexadecimal mask");
-        }
-        return Long.parseUnsignedLong(text, 16);
     }
 
     /** A release refuses settings that it does not know, so each departure from Llama's layers has one, and Llama itself none. */
@@ -147,6 +183,9 @@ public record DecoderShape(
         }
         if (unrotatedLayers != 0) {
             settings.put(UNROTATED_LAYERS, Long.toHexString(unrotatedLayers));
+        }
+        if (architecture == Architecture.GEMMA3) {
+            settings.putAll(local.toSettings());
         }
         return settings;
     }
@@ -176,6 +215,35 @@ public record DecoderShape(
 
     boolean rotates(int layer) {
         return ((unrotatedLayers >>> layer) & 1) == 0;
+    }
+
+    /** The most tokens that a token sees in this layer. */
+    int window(int layer) {
+        return local.includes(layer) ? local.window() : DecoderOps.NO_WINDOW;
+    }
+
+    /** The values for each token and layer that Gemma's two further norms and its unfused gate add to Qwen3's activations. */
+    long extraActivations() {
+        return architecture == Architecture.GEMMA3 ? 2L * width + 2L * intermediate : 0;
+    }
+
+    /** The same layers without an output layer of their own. */
+    DecoderShape withoutHead() {
+        return new DecoderShape(
+                layers,
+                width,
+                heads,
+                keyValueHeads,
+                headSize,
+                intermediate,
+                vocabulary,
+                positions,
+                epsilon,
+                true,
+                biased,
+                architecture,
+                unrotatedLayers,
+                local);
     }
 
     DecoderTensors tensors() {

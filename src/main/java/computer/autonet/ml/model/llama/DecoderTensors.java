@@ -21,6 +21,9 @@ final class DecoderTensors {
     static final String UP = "mlp.up_proj";
     static final String DOWN = "mlp.down_proj";
 
+    static final String GEMMA_ATTENTION_OUTPUT_NORM = "post_attention_layernorm";
+    static final String GEMMA_FEED_FORWARD_OUTPUT_NORM = "post_feedforward_layernorm";
+
     static final String GPT2_QUERY_KEY_VALUE = "attn.c_attn";
     static final String GPT2_OUTPUT = "attn.c_proj";
     static final String GPT2_UP = "mlp.c_fc";
@@ -28,10 +31,12 @@ final class DecoderTensors {
 
     private final DecoderShape shape;
     private final boolean gpt2;
+    private final boolean gemma;
 
     DecoderTensors(DecoderShape shape) {
         this.shape = shape;
         this.gpt2 = shape.architecture() == Architecture.GPT2;
+        this.gemma = shape.architecture() == Architecture.GEMMA3;
     }
 
     String embeddings() {
@@ -52,7 +57,7 @@ final class DecoderTensors {
     }
 
     String feedForwardNorm(int layer) {
-        return layer(layer) + (gpt2 ? "ln_2" : "post_attention_layernorm");
+        return layer(layer) + (gpt2 ? "ln_2" : gemma ? "pre_feedforward_layernorm" : "post_attention_layernorm");
     }
 
     String finalNorm() {
@@ -62,6 +67,18 @@ final class DecoderTensors {
     /** Whether a matrix is stored as [inputs, outputs]. */
     boolean isTransposed(String name) {
         return name.startsWith("transformer.h.");
+    }
+
+    /** A stored vector as a pass uses it: Gemma stores each gain minus one. */
+    float[] inMemory(String name, float[] stored) {
+        if (!gemma || !name.endsWith("norm" + WEIGHT)) {
+            return stored;
+        }
+        float[] gain = new float[stored.length];
+        for (int i = 0; i < gain.length; i++) {
+            gain[i] = 1 + stored[i];
+        }
+        return gain;
     }
 
     /** The linear modules of a layer: those of attention, then those of the feed-forward block. */
@@ -91,12 +108,16 @@ final class DecoderTensors {
         if (gpt2) {
             shapes.put(POSITIONS, new int[] {shape.positions(), shape.width()});
         } else {
-            shapes.put(FREQUENCIES, new int[] {shape.headSize() / 2});
+            shapes.put(FREQUENCIES, new int[] {gemma ? shape.headSize() : shape.headSize() / 2});
         }
         shapes.put(embeddings(), new int[] {shape.vocabulary(), shape.width()});
         for (int i = 0; i < shape.layers(); i++) {
             addNorm(shapes, attentionNorm(i), shape.width());
-            if (shape.architecture() == Architecture.QWEN3) {
+            if (gemma) {
+                addNorm(shapes, layer(i) + GEMMA_ATTENTION_OUTPUT_NORM, shape.width());
+                addNorm(shapes, layer(i) + GEMMA_FEED_FORWARD_OUTPUT_NORM, shape.width());
+            }
+            if (shape.architecture().normalizesHeads()) {
                 addNorm(shapes, layer(i) + QUERY_NORM, shape.headSize());
                 addNorm(shapes, layer(i) + KEY_NORM, shape.headSize());
             }

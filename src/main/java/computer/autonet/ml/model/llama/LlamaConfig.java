@@ -12,11 +12,12 @@ import java.util.List;
 /**
  * The {@code config.json} of a supported Hugging Face language model (LLAMA-02).
  *
- * @param frequencies of the rotary position embedding, in radians per token; none for GPT-2
+ * @param frequencies of the rotary position embedding, in radians per token; none for GPT-2, and for Gemma 3 those of global and then of local layers
  * @param encoding of the weights, as far as the file tells
  */
 public record LlamaConfig(DecoderShape shape, float[] frequencies, StoredTensor.Encoding encoding) {
-    private static final List<String> TYPES = List.of("llama", "mistral", "qwen2", "qwen3", "smollm3", "gpt2");
+    private static final List<String> TYPES =
+            List.of("llama", "mistral", "qwen2", "qwen3", "smollm3", GemmaConfig.TYPE, "gpt2");
 
     public LlamaConfig(DecoderShape shape, float[] frequencies) {
         this(shape, frequencies, StoredTensor.Encoding.BF16);
@@ -29,6 +30,9 @@ public record LlamaConfig(DecoderShape shape, float[] frequencies, StoredTensor.
 
     static LlamaConfig parse(JsonNode config) {
         String type = config.path("model_type").asText();
+        if (type.equals("gemma3")) {
+            throw unsupported("architecture 'gemma3' also reads images; only Gemma 3's text models are supported");
+        }
         if (!TYPES.contains(type)) {
             throw unsupported("architecture " + Safetensors.quote(type) + " is not a supported language model");
         }
@@ -37,6 +41,10 @@ public record LlamaConfig(DecoderShape shape, float[] frequencies, StoredTensor.
         }
         if (type.equals("gpt2")) {
             return new LlamaConfig(gpt2Shape(config), new float[0], encoding(config));
+        }
+        if (type.equals(GemmaConfig.TYPE)) {
+            DecoderShape gemma = GemmaConfig.shape(config);
+            return new LlamaConfig(gemma, GemmaConfig.frequencies(config, gemma.headSize()), encoding(config));
         }
         DecoderShape shape = llamaShape(config, type);
         return new LlamaConfig(shape, frequencies(config, type, shape.headSize()), encoding(config));
@@ -119,7 +127,7 @@ public record LlamaConfig(DecoderShape shape, float[] frequencies, StoredTensor.
     }
 
     /** The first supported value is the default. */
-    private static void requireOneOf(JsonNode config, String key, String... supported) {
+    static void requireOneOf(JsonNode config, String key, String... supported) {
         String value = config.path(key).asText(supported[0]);
         if (!List.of(supported).contains(value)) {
             throw unsupported(key + " " + Safetensors.quote(value) + " is not supported");
@@ -135,7 +143,7 @@ public record LlamaConfig(DecoderShape shape, float[] frequencies, StoredTensor.
                 : positions;
     }
 
-    private static float[] frequencies(JsonNode config, String type, int headSize) {
+    static void requireOneRopeForm(JsonNode config) {
         if (config.hasNonNull("rope_parameters")
                 && config.hasNonNull("rope_scaling")
                 && !config.get("rope_parameters").equals(config.get("rope_scaling"))) {
@@ -144,9 +152,18 @@ public record LlamaConfig(DecoderShape shape, float[] frequencies, StoredTensor.
                     "config.json has both rope_parameters and rope_scaling, and versions of transformers differ in which they follow",
                     "keep only the one that the model was trained with");
         }
+    }
+
+    private static float[] frequencies(JsonNode config, String type, int headSize) {
+        requireOneRopeForm(config);
         JsonNode rope = config.path(config.hasNonNull("rope_parameters") ? "rope_parameters" : "rope_scaling");
         double usual = type.equals("smollm3") ? 2_000_000 : 10_000;
-        double base = rope.path("rope_theta").asDouble(config.path("rope_theta").asDouble(usual));
+        return frequencies(rope, config.path("rope_theta").asDouble(usual), headSize);
+    }
+
+    /** Takes {@code rope_scaling} or {@code rope_parameters}, and the base to use if that has none. */
+    static float[] frequencies(JsonNode rope, double theta, int headSize) {
+        double base = rope.path("rope_theta").asDouble(theta);
         float[] frequencies = new float[headSize / 2];
         for (int i = 0; i < frequencies.length; i++) {
             frequencies[i] = (float) scaled(1 / (float) StrictMath.pow(base, 2.0 * i / headSize), rope);
@@ -177,18 +194,18 @@ public record LlamaConfig(DecoderShape shape, float[] frequencies, StoredTensor.
         };
     }
 
-    private static int size(JsonNode config, String key, int absent) {
+    static int size(JsonNode config, String key, int absent) {
         return config.hasNonNull(key) ? size(config, key) : absent;
     }
 
-    private static int size(JsonNode config, String key) {
+    static int size(JsonNode config, String key) {
         if (!config.path(key).isInt() || config.path(key).asInt() < 1) {
             throw unsupported("config.json has no positive whole number for " + key);
         }
         return config.path(key).asInt();
     }
 
-    private static TrainingException unsupported(String problem) {
+    static TrainingException unsupported(String problem) {
         return new TrainingException(
                 TrainingException.Reason.RECIPE_INVALID,
                 problem,

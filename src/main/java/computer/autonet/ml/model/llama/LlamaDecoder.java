@@ -102,8 +102,8 @@ public final class LlamaDecoder {
                 positions,
                 // A tensor cannot be empty.
                 wanted.length == 0 ? new int[] {0} : wanted,
-                (layer, queries, keys, values) -> ops.constant(
-                        attention.attend(layer, ops.values(queries), ops.values(keys), ops.values(values))));
+                (layer, window, queries, keys, values) -> ops.constant(
+                        attention.attend(layer, window, ops.values(queries), ops.values(keys), ops.values(values))));
         return wanted.length == 0 ? new float[0] : ops.values(pass.logits(hidden));
     }
 

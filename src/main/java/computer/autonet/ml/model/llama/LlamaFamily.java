@@ -115,7 +115,7 @@ public final class LlamaFamily extends ReproducibleFamily {
 
     @Override
     public Optional<DeviceFootprint> deviceFootprint(ModelManifest manifest) {
-        return Optional.of(DecoderFootprint.of(manifest));
+        return DecoderFootprint.of(manifest);
     }
 
     @Override

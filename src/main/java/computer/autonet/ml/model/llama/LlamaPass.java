@@ -3,13 +3,14 @@ package computer.autonet.ml.model.llama;
 import static computer.autonet.ml.model.llama.DecoderTensors.BIAS;
 import static computer.autonet.ml.model.llama.DecoderTensors.WEIGHT;
 
+import computer.autonet.ml.model.PackedSequences;
 import computer.autonet.ml.tensor.DecoderOps;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.RotaryAngles;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -19,7 +20,7 @@ import java.util.stream.IntStream;
 final class LlamaPass<T> {
     /** Attention within a batch, or on a cache. Queries and keys are already normalized and rotated. */
     interface Attention<T> {
-        T apply(int layer, T queries, T keys, T values);
+        T apply(int layer, int window, T queries, T keys, T values);
     }
 
     private final Ops<T> ops;
@@ -30,6 +31,7 @@ final class LlamaPass<T> {
     private final LoraAdapter lora;
     private final Function<String, T> adapters;
     private final boolean gpt2;
+    private final boolean gemma;
 
     LlamaPass(Ops<T> ops, DecoderShape shape, DecoderWeights frozen, LoraAdapter lora, Function<String, T> adapters) {
         this.ops = ops;
@@ -40,6 +42,7 @@ final class LlamaPass<T> {
         this.lora = lora;
         this.adapters = adapters;
         this.gpt2 = shape.architecture() == Architecture.GPT2;
+        this.gemma = shape.architecture() == Architecture.GEMMA3;
     }
 
     /** The input of the output layer for the {@code wanted} ones of these tokens. Calls {@code attention} once for each layer. */
@@ -60,22 +63,40 @@ final class LlamaPass<T> {
 
     /** The loss of each scored token. The first {@code recomputedLayers} keep only their input for the backward pass. */
     T losses(TokenBatch batch, int recomputedLayers) {
+        T x = applyLayers(batch.inputs(), batch.positions(), batch.lengths(), recomputedLayers);
+        T hidden = normalize(names.finalNorm(), ops.selectRows(x, batch.scoredRows()));
+        return decoder.tokenLosses(hidden, frozen.matrix(names.head()), batch.labels());
+    }
+
+    /** The final state of every token. */
+    T states(PackedSequences batch, int recomputedLayers) {
+        return normalize(
+                names.finalNorm(), applyLayers(batch.tokens(), batch.positions(), batch.lengths(), recomputedLayers));
+    }
+
+    private T applyLayers(int[] tokens, int[] positions, int[] lengths, int recomputedLayers) {
         var layers = new Layers(
-                batch.positions(),
-                (layer, queries, keys, values) ->
-                        decoder.causalAttention(queries, keys, values, shape.headSize(), batch.lengths()));
-        T x = embed(batch.inputs(), batch.positions());
+                positions,
+                (layer, window, queries, keys, values) ->
+                        decoder.causalAttention(queries, keys, values, shape.headSize(), lengths, window));
+        T x = embed(tokens, positions);
         for (int i = 0; i < shape.layers(); i++) {
             int layer = i;
             T input = x;
             x = i < recomputedLayers ? decoder.recomputed(() -> layers.apply(layer, input)) : layers.apply(i, x);
         }
-        T hidden = normalize(names.finalNorm(), ops.selectRows(x, batch.scoredRows()));
-        return decoder.tokenLosses(hidden, frozen.matrix(names.head()), batch.labels());
+        return x;
     }
 
     private T embed(int[] tokens, int[] positions) {
-        T x = ops.constant(frozen.matrix(names.embeddings()).select(tokens));
+        FloatMatrix embeddings = frozen.matrix(names.embeddings()).select(tokens);
+        if (gemma) {
+            float scale = (float) Math.sqrt(shape.width());
+            for (int i = 0; i < embeddings.values().length; i++) {
+                embeddings.values()[i] *= scale;
+            }
+        }
+        T x = ops.constant(embeddings);
         return gpt2
                 ? ops.add(
                         x, ops.constant(frozen.matrix(DecoderTensors.POSITIONS).select(positions)), 1)
@@ -85,17 +106,20 @@ final class LlamaPass<T> {
     /** The layers for rows at given positions. */
     private final class Layers {
         private final int rows;
-        private final UnaryOperator<T> rotation;
+        private final BiFunction<Integer, T, T> rotation;
         private final Attention<T> attention;
 
         Layers(int[] positions, Attention<T> attention) {
             this.rows = positions.length;
             this.attention = attention;
             if (gpt2) {
-                this.rotation = UnaryOperator.identity();
+                this.rotation = (layer, x) -> x;
+            } else if (gemma) {
+                var angles = shape.local().angles(positions, frozen.vector(DecoderTensors.FREQUENCIES));
+                this.rotation = (layer, x) -> decoder.rotate(x, angles.apply(layer));
             } else {
                 var angles = RotaryAngles.of(positions, frozen.vector(DecoderTensors.FREQUENCIES));
-                this.rotation = x -> decoder.rotate(x, angles);
+                this.rotation = (layer, x) -> decoder.rotate(x, angles);
             }
         }
 
@@ -110,28 +134,35 @@ final class LlamaPass<T> {
                 IntFunction<T> third = part -> ops.selectRows(
                         fused,
                         IntStream.range(0, rows).map(row -> 3 * row + part).toArray());
-                return attention.apply(layer, third.apply(0), third.apply(1), third.apply(2));
+                return attention.apply(layer, shape.window(layer), third.apply(0), third.apply(1), third.apply(2));
             }
             T queries = project(layer, DecoderTensors.QUERY, input);
             queries = position(layer, DecoderTensors.QUERY_NORM, queries, shape.queryWidth());
             T keys = project(layer, DecoderTensors.KEY, input);
             keys = position(layer, DecoderTensors.KEY_NORM, keys, shape.keyWidth());
-            return attention.apply(layer, queries, keys, project(layer, DecoderTensors.VALUE, input));
+            return attention.apply(
+                    layer, shape.window(layer), queries, keys, project(layer, DecoderTensors.VALUE, input));
         }
 
         /** Normalizes each head and rotates it, as far as this layer does either. */
         private T position(int layer, String norm, T heads, int width) {
-            T normalized = shape.architecture() == Architecture.QWEN3
+            T normalized = shape.architecture().normalizesHeads()
                     ? ops.reshape(normalize(names.layer(layer) + norm, ops.reshape(heads, shape.headSize())), width)
                     : heads;
-            return shape.rotates(layer) ? rotation.apply(normalized) : normalized;
+            return shape.rotates(layer) ? rotation.apply(layer, normalized) : normalized;
         }
     }
 
     /** The rest of a layer whose attention gave {@code mixed}. */
     private T finish(int layer, T input, T mixed) {
-        T x = ops.add(input, project(layer, gpt2 ? DecoderTensors.GPT2_OUTPUT : DecoderTensors.OUTPUT, mixed), 1);
-        return ops.add(x, feedForward(layer, normalize(names.feedForwardNorm(layer), x)), 1);
+        T attended = project(layer, gpt2 ? DecoderTensors.GPT2_OUTPUT : DecoderTensors.OUTPUT, mixed);
+        T x = residual(layer, DecoderTensors.GEMMA_ATTENTION_OUTPUT_NORM, input, attended);
+        T transformed = feedForward(layer, normalize(names.feedForwardNorm(layer), x));
+        return residual(layer, DecoderTensors.GEMMA_FEED_FORWARD_OUTPUT_NORM, x, transformed);
+    }
+
+    private T residual(int layer, String gemmaNorm, T input, T branch) {
+        return ops.add(input, gemma ? normalize(names.layer(layer) + gemmaNorm, branch) : branch, 1);
     }
 
     private T feedForward(int layer, T x) {
@@ -139,7 +170,9 @@ final class LlamaPass<T> {
             return project(
                     layer, DecoderTensors.GPT2_DOWN, decoder.tanhGelu(project(layer, DecoderTensors.GPT2_UP, x)));
         }
-        T gated = decoder.swiGlu(project(layer, DecoderTensors.GATE, x), project(layer, DecoderTensors.UP, x));
+        T gate = project(layer, DecoderTensors.GATE, x);
+        T up = project(layer, DecoderTensors.UP, x);
+        T gated = gemma ? decoder.multiply(decoder.tanhGelu(gate), up) : decoder.swiGlu(gate, up);
         return project(layer, DecoderTensors.DOWN, gated);
     }
 

@@ -142,6 +142,11 @@ public final class LoraAdapter {
 
     ParameterLayout layout() {
         var layout = new ParameterLayout();
+        addTo(layout);
+        return layout;
+    }
+
+    void addTo(ParameterLayout layout) {
         for (int i = 0; i < shape.layers(); i++) {
             for (Projection target : targets) {
                 String module = shape.tensors().layer(i) + target.name();
@@ -149,6 +154,5 @@ public final class LoraAdapter {
                 layout.addUnpenalized(expansion(module), 0, target.outputs(), rank);
             }
         }
-        return layout;
     }
 }

@@ -4,6 +4,7 @@ import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.ml.model.LocalAttention;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingException;
 import java.math.BigDecimal;
@@ -48,25 +49,32 @@ public final class RestoredConfig {
 
     /** Empty if the frequencies are not plain, linearly scaled, or scaled with Llama 3's usual bounds. */
     public Optional<ObjectNode> derive() {
-        Stream<ObjectNode> candidates =
-                shape.architecture() == Architecture.GPT2 ? Stream.of(gpt2()) : thetas().flatMap(this::scalings);
+        Stream<ObjectNode> candidates = switch (shape.architecture()) {
+            case GPT2 -> Stream.of(gpt2());
+            case LLAMA, QWEN3 -> thetas(0).flatMap(this::scalings);
+            case GEMMA3 ->
+                thetas(shape.headSize() / 2)
+                        .flatMap(local -> thetas(0)
+                                .flatMap(this::scalings)
+                                .map(config -> config.put("rope_local_base_freq", local)));
+        };
         return candidates.filter(this::matches).findFirst();
     }
 
-    /** The last frequency gives the most digits, but only the second escapes Llama 3's scaling. */
-    private Stream<Double> thetas() {
-        int count = frequencies.length;
+    /** Candidate bases of the frequencies from {@code first} on. The last one gives the most digits, but only the second escapes Llama 3's scaling. */
+    private Stream<Double> thetas(int first) {
+        int count = shape.headSize() / 2;
         return count == 1
                 ? Stream.of(10_000.0)
                 : Stream.of(1, count - 1)
-                        .flatMap(i -> roundings(
-                                StrictMath.pow((double) frequencies[0] / frequencies[i], (double) count / i)));
+                        .flatMap(i -> roundings(StrictMath.pow(
+                                (double) frequencies[first] / frequencies[first + i], (double) count / i)));
     }
 
     private Stream<ObjectNode> scalings(double theta) {
-        int last = frequencies.length - 1;
+        int last = shape.headSize() / 2 - 1;
         List<ObjectNode> configs = new ArrayList<>(List.of(llama(theta)));
-        roundings(StrictMath.pow(theta, (double) -last / frequencies.length) / frequencies[last])
+        roundings(StrictMath.pow(theta, (double) -last / (last + 1)) / frequencies[last])
                 .forEach(factor -> {
                     ObjectNode linear = llama(theta);
                     // Ollama reads the older key.
@@ -102,14 +110,17 @@ public final class RestoredConfig {
             IntStream.range(0, shape.layers())
                     .map(layer -> shape.rotates(layer) ? 1 : 0)
                     .forEach(config.putArray("no_rope_layers")::add);
+        } else if (shape.architecture() == Architecture.GEMMA3) {
+            config = gemma();
         } else if (shape.architecture() == Architecture.QWEN3) {
             config = common("qwen3", "Qwen3ForCausalLM");
         } else {
             config = shape.biased() ? common("qwen2", "Qwen2ForCausalLM") : common("llama", "LlamaForCausalLM");
         }
+        boolean gemma = shape.architecture() == Architecture.GEMMA3;
         return config.put("num_hidden_layers", shape.layers())
                 .put("hidden_size", shape.width())
-                .put("hidden_act", "silu")
+                .put(gemma ? "hidden_activation" : "hidden_act", gemma ? "gelu_pytorch_tanh" : "silu")
                 .put("num_attention_heads", shape.heads())
                 .put("num_key_value_heads", shape.keyValueHeads())
                 .put("head_dim", shape.headSize())
@@ -117,6 +128,16 @@ public final class RestoredConfig {
                 .put("max_position_embeddings", shape.positions())
                 .put("rms_norm_eps", shape.epsilon())
                 .put("rope_theta", theta);
+    }
+
+    private ObjectNode gemma() {
+        ObjectNode config = common(GemmaConfig.TYPE, "Gemma3ForCausalLM")
+                .put("query_pre_attn_scalar", shape.headSize())
+                .put("sliding_window", shape.local().window());
+        IntStream.range(0, shape.layers())
+                .mapToObj(layer -> LocalAttention.type(shape.local().includes(layer)))
+                .forEach(config.putArray("layer_types")::add);
+        return config;
     }
 
     private ObjectNode gpt2() {

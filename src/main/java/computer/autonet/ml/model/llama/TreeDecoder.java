@@ -39,7 +39,7 @@ public final class TreeDecoder {
     public static long passBytes(ModelManifest manifest, long tokens) {
         DecoderShape shape = shape(manifest);
         long layer = 4L * shape.width() + 2L * shape.queryWidth() + 4L * shape.keyWidth() + 3L * shape.intermediate();
-        long token = shape.layers() * layer + shape.vocabulary();
+        long token = shape.layers() * (layer + shape.extraActivations()) + shape.vocabulary();
         return Float.BYTES * (tokens * token + (long) PARAMETER_COPIES * manifest.parameterCount());
     }
 

@@ -24,7 +24,8 @@ record WeightPacker(DecoderWeights.PartStream stream, Quantization quantization,
                     .forEach((name, shape) -> meter.run(rows(shape), () -> {
                         List<DecoderBlobs.Part> parts = DecoderBlobs.parts(name, shape);
                         if (shape.length == 1) {
-                            float[] values = stream.take(parts.get(0)).values();
+                            float[] values = tensors.inMemory(
+                                    name, stream.take(parts.get(0)).values());
                             vectors.put(name, values);
                             sections.accept(DerivedFile.Content.of(
                                     StoredTensor.of(values).bytes()));

@@ -44,7 +44,8 @@ record DjlDecoderOps(DjlOps ops) implements DecoderOps<NDArray> {
     }
 
     @Override
-    public NDArray causalAttention(NDArray queries, NDArray keys, NDArray values, int headSize, int[] lengths) {
+    public NDArray causalAttention(
+            NDArray queries, NDArray keys, NDArray values, int headSize, int[] lengths, int window) {
         long groups = keys.size(1) / headSize;
         var results = new NDList();
         int start = 0;
@@ -55,7 +56,7 @@ record DjlDecoderOps(DjlOps ops) implements DecoderOps<NDArray> {
             NDArray scores = byHead.apply(queries)
                     .matMul(byHead.apply(keys).swapAxes(2, 3))
                     .div(row((float) Math.sqrt(headSize)));
-            results.add(scores.add(mask(length))
+            results.add(scores.add(mask(length, window))
                     .softmax(3)
                     .matMul(byHead.apply(values))
                     .transpose(2, 0, 1, 3)
@@ -65,12 +66,18 @@ record DjlDecoderOps(DjlOps ops) implements DecoderOps<NDArray> {
         return DjlOps.concat(results, 0);
     }
 
-    private NDArray mask(int length) {
+    private NDArray mask(int length, int window) {
         FloatMatrix mask = FloatMatrix.zeros(length, length);
         for (int i = 0; i < length; i++) {
+            Arrays.fill(mask.values(), i * length, i * length + Math.max(0, i + 1 - window), Float.NEGATIVE_INFINITY);
             Arrays.fill(mask.values(), i * length + i + 1, (i + 1) * length, Float.NEGATIVE_INFINITY);
         }
         return ops.constant(mask);
+    }
+
+    @Override
+    public NDArray multiply(NDArray a, NDArray b) {
+        return a.mul(b);
     }
 
     @Override

@@ -7,6 +7,7 @@ import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.RotaryAngles;
 import computer.autonet.ml.tensor.SlidingWindow;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -135,6 +136,20 @@ final class DeviceOps implements Ops<DeviceTensor>, DecoderOps<DeviceTensor> {
     }
 
     @Override
+    public DeviceTensor multiply(DeviceTensor a, DeviceTensor b) {
+        b.requireShape(a.rows(), a.columns());
+        DeviceBuffer y = tape.activation(a.size());
+        queue.forElements("element_product", a.size(), a.buffer(), b.buffer(), y);
+        return tape.record(a.rows(), a.columns(), y, List.of(a, b), dy -> {
+            DeviceBuffer da = tape.activation(a.size());
+            queue.forElements("element_product", a.size(), dy, b.buffer(), da);
+            queue.forElements("element_product", a.size(), dy, a.buffer(), dy);
+            a.accumulate(da);
+            b.accumulate(dy);
+        });
+    }
+
+    @Override
     public DeviceTensor swiGlu(DeviceTensor gate, DeviceTensor x) {
         gate.requireShape(x.rows(), x.columns());
         DeviceBuffer y = tape.activation(x.size());
@@ -200,7 +215,10 @@ final class DeviceOps implements Ops<DeviceTensor>, DecoderOps<DeviceTensor> {
 
     @Override
     public DeviceTensor causalAttention(
-            DeviceTensor queries, DeviceTensor keys, DeviceTensor values, int headSize, int[] lengths) {
+            DeviceTensor queries, DeviceTensor keys, DeviceTensor values, int headSize, int[] lengths, int window) {
+        if (Arrays.stream(lengths).anyMatch(length -> length > window)) {
+            throw unsupported("sliding window");
+        }
         var sequences = DeviceAttention.Sequences.of(tape, lengths, true);
         return new DeviceAttention(tape, queries, keys, values, headSize, sequences, maxChunk).apply(null);
     }

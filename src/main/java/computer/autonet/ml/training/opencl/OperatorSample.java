@@ -20,6 +20,7 @@ final class OperatorSample<T> {
             "gelu",
             "tanhGelu",
             "swiGlu",
+            "multiply",
             "rmsNorm",
             "layerNorm",
             "rotate",
@@ -119,6 +120,7 @@ final class OperatorSample<T> {
             case "gelu" -> List.of(ops.gelu(operand()));
             case "tanhGelu" -> List.of(decoder.tanhGelu(operand()));
             case "swiGlu" -> List.of(decoder.swiGlu(operand(), operand()));
+            case "multiply" -> List.of(decoder.multiply(operand(), operand()));
             case "rmsNorm" -> List.of(decoder.rmsNorm(operand(), ordinaryRow().values(), 1e-5f));
             case "layerNorm" ->
                 List.of(ops.layerNorm(operand(), ops.constant(ordinaryRow()), ops.constant(matrix(1, inputs)), 1e-12f));

@@ -15,6 +15,11 @@ KERNEL multiply(int size, int span, float scale, global const float *factors, in
     y[i] *= scale * factors[first + i / span];
 }
 
+KERNEL element_product(int size, global const float *a, global const float *b, global float *y) {
+    EACH_ELEMENT;
+    y[i] = a[i] * b[i];
+}
+
 // Lays four buffers end to end, from y[offset] on.
 KERNEL concatenate(int size, global const float *a, int a_end, global const float *b, int b_end, global const float *c, int c_end,
                    global const float *d, global float *y, int offset) {

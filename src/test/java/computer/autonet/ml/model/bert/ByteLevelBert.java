@@ -1,5 +1,7 @@
 package computer.autonet.ml.model.bert;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.ml.weights.Safetensors;
@@ -28,7 +30,7 @@ public final class ByteLevelBert {
         Files.writeString(model.resolve("config.json"), BERT);
         var random = new SplittableRandom(seed);
         List<NamedTensor> tensors = new ArrayList<>();
-        BertConfig.parse(BERT).shape().tensors().forEach((tensor, shape) -> {
+        BertConfig.parse(JSON.readTree(BERT)).shape().tensors().forEach((tensor, shape) -> {
             int size = Arrays.stream(shape).reduce(1, Math::multiplyExact);
             float[] values = FloatMatrix.uniform(1, size, tensor.contains("word") ? 1 : 0.2, random)
                     .values();

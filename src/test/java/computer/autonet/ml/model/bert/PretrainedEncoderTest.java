@@ -1,5 +1,6 @@
 package computer.autonet.ml.model.bert;
 
+import static computer.autonet.support.JsonMappers.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -46,7 +47,7 @@ class PretrainedEncoderTest {
     private void writeWeights(UnaryOperator<String> rename) throws IOException {
         var random = new SplittableRandom(1);
         List<NamedTensor> tensors = new ArrayList<>();
-        BertConfig.parse(CONFIG)
+        BertConfig.parse(JSON.readTree(CONFIG))
                 .shape()
                 .tensors()
                 .forEach((name, shape) -> tensors.add(new NamedTensor(
@@ -76,7 +77,7 @@ class PretrainedEncoderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            bert | electra | architecture 'electra' is not supported; use a BERT-family encoder (bert, distilbert, mpnet, roberta, xlm-roberta)
+            bert | electra | architecture 'electra' is not supported; use a BERT-family encoder (bert, distilbert, modernbert, mpnet, roberta, xlm-roberta)
             gelu | relu | hidden_act 'relu' is not supported
             16 | 32 | tensor 'encoder.layer.0.intermediate.dense.weight' has shape [16, 8], but the model needs [32, 8]
             layers": 1 | layers": 2 | no tensor 'encoder.layer.1.attention.self.query.weight'

@@ -58,16 +58,15 @@ class PythonReferenceTest {
             var pretrained = new PretrainedEncoder(Path.of(reference.folder));
             var frozen =
                     new FrozenWeights(FrozenWeights.encode(pretrained.shape().tensors(), pretrained::read));
-            frozen.declare(pretrained.shape().tensors());
+            var encoder = new PooledEncoder(pretrained.shape(), frozen, 0, Pooling.MEAN);
             frozen.load();
             var ops = new CpuOps(1);
-            float[] actual = ops.values(new BertEncoder(pretrained.shape(), frozen, 0, Pooling.MEAN)
-                    .encode(
-                            ops,
-                            name -> {
-                                throw new AssertionError(name);
-                            },
-                            reference.ids));
+            float[] actual = ops.values(encoder.encode(
+                    ops,
+                    name -> {
+                        throw new AssertionError(name);
+                    },
+                    reference.ids));
             int width = pretrained.shape().width();
             double difference = IntStream.range(0, reference.ids.size() * width)
                     .mapToDouble(i -> Math.abs(actual[i] - reference.embeddings[i / width][i % width]))

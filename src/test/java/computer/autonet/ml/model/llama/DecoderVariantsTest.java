@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.ml.model.KnownAnswer;
+import computer.autonet.ml.model.LocalAttention;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.RowSoftmax;
@@ -53,6 +54,7 @@ class DecoderVariantsTest {
         ALL_LINEAR(Architecture.LLAMA, 0, "all-linear", "8598fe912c995bac"),
         QWEN3(Architecture.QWEN3, 0, "", "f94eaec234e5360f"),
         SMOL_LM3(Architecture.LLAMA, 0b010, "", "27b6dd68be6d5388"),
+        GEMMA3(Architecture.GEMMA3, 0, "all-linear", "dddcae96a039191c"),
         GPT2(Architecture.GPT2, 0, "", "15f2cd8cb7eeb425"),
         GPT2_MLP(Architecture.GPT2, 0, "c_fc,mlp.c_proj", "1996c5a88ff8977d");
 
@@ -71,7 +73,20 @@ class DecoderVariantsTest {
         DecoderShape shape() {
             boolean gpt2 = architecture == Architecture.GPT2;
             return new DecoderShape(
-                    3, 12, 2, gpt2 ? 2 : 1, 6, 20, 50, 300, 1e-5f, true, gpt2, architecture, unrotatedLayers);
+                    3,
+                    12,
+                    2,
+                    gpt2 ? 2 : 1,
+                    6,
+                    20,
+                    50,
+                    300,
+                    1e-5f,
+                    true,
+                    gpt2,
+                    architecture,
+                    unrotatedLayers,
+                    architecture == Architecture.GEMMA3 ? new LocalAttention(7, 0b101) : LocalAttention.NONE);
         }
 
         ModelFamily.Design design() {

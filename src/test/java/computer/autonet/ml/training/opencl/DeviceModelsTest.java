@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.ml.model.KnownAnswerRuns;
+import computer.autonet.ml.model.LocalAttention;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.bert.BertFamily;
 import computer.autonet.ml.model.bert.EncoderShape;
@@ -23,6 +24,7 @@ import computer.autonet.testkit.OpenClDriver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -53,9 +55,10 @@ class DeviceModelsTest {
                 300,
                 1e-5f,
                 !llama,
-                architecture != Architecture.QWEN3,
+                llama || architecture == Architecture.GPT2,
                 architecture,
-                llama ? 2 : 0);
+                llama ? 2 : 0,
+                architecture == Architecture.GEMMA3 ? new LocalAttention(60, 0b101) : LocalAttention.NONE);
     }
 
     private static EncodedExamples texts(int maxLength) {
@@ -96,6 +99,10 @@ class DeviceModelsTest {
         variants.add(encoder(text, classes, false, Map.of("pooling", "cls", "class_counts", "1,5,2")));
         variants.add(encoder(new ExampleSchema.Tokens(VOCABULARY, 200), classes, true, Map.of()));
         variants.add(encoder(columns, new ExampleSchema.Regression(0, 1), false, Map.of()));
+        var modern = new EncoderShape(
+                4, 20, 2, 37, VOCABULARY, 200, 1e-5f, false, Optional.of(new LocalAttention(9, 0b110)));
+        EncodedExamples labelled = RandomExamples.of(new ExampleSchema(text, classes), 16, 1);
+        variants.add(new Variant(new BertFamily().withRandomWeights(modern, labelled, 2), labelled));
         return variants;
     }
 

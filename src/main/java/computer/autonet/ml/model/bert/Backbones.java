@@ -1,0 +1,70 @@
+package computer.autonet.ml.model.bert;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.ml.model.ConfigFile;
+import computer.autonet.ml.model.ModelSettings;
+import computer.autonet.ml.model.TextBackbone;
+import computer.autonet.ml.model.llama.DecoderBackbone;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.InputBatch;
+import computer.autonet.port.training.ModelManifest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Chooses between the backbones of the family {@code bert}: an encoder, or the decoder of Qwen3-Embedding (KERNEL-08). */
+public final class Backbones {
+    private static final String CONFIG = "config.json";
+    private static final int CLASSIC_TOKENS = 512;
+
+    private Backbones() {}
+
+    /** Whether the folder's config is of a decoder that can embed. Only its {@link SentenceModules} tell whether it does. */
+    public static boolean hasDecoder(Path folder) {
+        return Files.exists(folder.resolve(CONFIG))
+                && ConfigFile.read(folder.resolve(CONFIG))
+                        .path("model_type")
+                        .asText()
+                        .equals(DecoderBackbone.TYPE);
+    }
+
+    /** Whether the folder has such a decoder, and pools its states. */
+    public static boolean hasPooledDecoder(Path folder) {
+        return hasDecoder(folder) && SentenceModules.hasPooling(folder);
+    }
+
+    /** The backbone of a Hugging Face folder, which needs no weights yet. */
+    public static TextBackbone describe(Path folder) {
+        JsonNode config = ConfigFile.read(folder.resolve(CONFIG));
+        return hasPooledDecoder(folder)
+                ? DecoderBackbone.parse(config)
+                : BertConfig.parse(config).shape();
+    }
+
+    static TextBackbone.Checkpoint open(Path folder) {
+        if (hasPooledDecoder(folder)) {
+            return DecoderBackbone.open(folder);
+        }
+        var source = new PretrainedEncoder(folder);
+        return source.shape().withWeights(source::read);
+    }
+
+    static TextBackbone read(ModelSettings settings, long storedBytes) {
+        return settings.has("key_value_heads")
+                ? DecoderBackbone.read(settings, storedBytes)
+                : EncoderShape.read(settings);
+    }
+
+    public static TextBackbone of(ModelManifest manifest) {
+        return read(new ModelSettings(manifest.settings()), BlobRef.totalSize(manifest.frozen()));
+    }
+
+    /** Whether it has BERT's own layers, with absolute positions. */
+    static boolean isClassic(TextBackbone backbone) {
+        return backbone instanceof EncoderShape shape && shape.modernBert().isEmpty();
+    }
+
+    /** The limit on an embedded text, beside the backbone's positions. The longest text must fit into one request to a market. */
+    public static int tokenLimit(TextBackbone backbone) {
+        return isClassic(backbone) ? CLASSIC_TOKENS : InputBatch.MAX_TOKENS;
+    }
+}

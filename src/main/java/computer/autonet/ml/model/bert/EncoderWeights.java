@@ -1,0 +1,60 @@
+package computer.autonet.ml.model.bert;
+
+import computer.autonet.ml.model.FrozenWeights;
+import computer.autonet.ml.model.ParameterLayout;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.Ops;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The word embeddings and linear modules of an encoder, optionally with LoRA (Hu et al., 2022) on its query and value projections.
+ *
+ * @param loraRank 0 for none
+ */
+record EncoderWeights(EncoderShape shape, FrozenWeights frozen, int loraRank) {
+    static final String QUERY = "attention.self.query";
+    static final String KEY = "attention.self.key";
+    static final String VALUE = "attention.self.value";
+
+    /** LoRA's alpha divided by its rank. */
+    private static final float LORA_SCALE = 2;
+
+    void addAdapters(ParameterLayout layout) {
+        for (int i = 0; loraRank > 0 && i < shape.layers(); i++) {
+            for (String projection : List.of(QUERY, VALUE)) {
+                String name = EncoderShape.layer(i) + projection;
+                layout.addUnpenalized(name + ".lora_A.weight", 1.0 / 3, loraRank, shape.width());
+                layout.addUnpenalized(name + ".lora_B.weight", 0, shape.width(), loraRank);
+            }
+        }
+    }
+
+    FloatMatrix words(int[] ids) {
+        int width = shape.width();
+        FloatMatrix rows = FloatMatrix.zeros(ids.length, width);
+        for (int i = 0; i < ids.length; i++) {
+            FloatMatrix part = frozen.get(EncoderShape.WORDS + "." + ids[i] / shape.wordsPerPart());
+            System.arraycopy(part.values(), ids[i] % shape.wordsPerPart() * width, rows.values(), i * width, width);
+        }
+        return rows;
+    }
+
+    <T> T adapted(Ops<T> ops, Function<String, T> adapters, String name, T x) {
+        T base = linear(ops, name, x);
+        if (loraRank == 0) {
+            return base;
+        }
+        T reduced = ops.linear(x, adapters.apply(name + ".lora_A.weight"), null);
+        return ops.add(base, ops.linear(reduced, adapters.apply(name + ".lora_B.weight"), null), LORA_SCALE);
+    }
+
+    <T> T linear(Ops<T> ops, String name, T x) {
+        return ops.linear(
+                x, tensor(ops, name + ".weight"), shape.modernBert().isPresent() ? null : tensor(ops, name + ".bias"));
+    }
+
+    <T> T tensor(Ops<T> ops, String name) {
+        return ops.frozen(frozen.get(name));
+    }
+}
