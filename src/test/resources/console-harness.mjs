@@ -10,6 +10,9 @@ const STANDARDS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 /** These calls change nothing, but their inputs are too long for an address. */
 const READ_BY_POST = /\/v1\/(Infer|InferRow)$/;
 
+/** Only `autonet console` has these. */
+const LOCAL_CALL = /\/local\/\w+$/;
+
 export const DESKTOP = { name: 'light', colorScheme: 'light', width: 1280 };
 export const DARK = { name: 'dark', colorScheme: 'dark', width: 1280 };
 export const PHONE = { name: 'narrow', colorScheme: 'light', width: 360 };
@@ -28,7 +31,7 @@ export async function start(base, folder) {
     page.on('pageerror', error => problems.push(error.message));
     page.on('request', request => {
       if (!request.url().startsWith(base)) problems.push(`asks ${request.url()}`);
-      if (request.method() !== 'GET' && !READ_BY_POST.test(request.url())) problems.push(`writes ${request.url()}`);
+      if (request.method() !== 'GET' && ![READ_BY_POST, LOCAL_CALL].some(call => call.test(request.url()))) problems.push(`writes ${request.url()}`);
     });
     page.on('response', response => {
       if (response.status() >= 400 && !refusable?.test(response.url())) problems.push(`${response.status()} ${response.url()}`);

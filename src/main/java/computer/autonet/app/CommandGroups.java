@@ -23,6 +23,7 @@ final class CommandGroups {
             new Group("Store files and run programs", "blob", "program", "cloud"),
             new Group(
                     "Govern and settle disputes",
+                    "console",
                     "law",
                     "dao",
                     "proposal",

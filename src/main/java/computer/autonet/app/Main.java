@@ -7,6 +7,7 @@ import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.audit.VerifyCommand;
 import computer.autonet.cli.bridge.BridgeCommands;
 import computer.autonet.cli.cloud.CloudCommands;
+import computer.autonet.cli.console.ConsoleCommand;
 import computer.autonet.cli.identity.IdCommands;
 import computer.autonet.cli.market.MarketCommands;
 import computer.autonet.cli.market.MarketInferOptions;
@@ -21,6 +22,7 @@ import computer.autonet.cli.node.ClusterCommand;
 import computer.autonet.cli.node.DeviceCommand;
 import computer.autonet.cli.node.GrowCommand;
 import computer.autonet.cli.node.JudgeCommand;
+import computer.autonet.cli.node.JudgeExamCommand;
 import computer.autonet.cli.node.JudgeModelCommand;
 import computer.autonet.cli.node.MigrateCommand;
 import computer.autonet.cli.node.NetworkCommand;
@@ -176,6 +178,7 @@ public final class Main implements Runnable {
         commands.put("migrate", MigrateCommand::new);
         commands.put("completion", CompletionCommand::new);
         commands.put("mcp", () -> new McpCommand(context));
+        commands.put("console", () -> new ConsoleCommand(context));
         commands.put("id", () -> new IdCommands(context));
         commands.put("cloud", () -> new CloudCommands(context));
         commands.put("bridge", () -> new BridgeCommands(context));
@@ -198,6 +201,7 @@ public final class Main implements Runnable {
                 "judge",
                 (group, client) -> () -> ClientCommands.line(client.get(), next)
                         .addSubcommand(new JudgeModelCommand(context))
+                        .addSubcommand(new JudgeExamCommand())
                         .addSubcommand(new JudgeCommand()));
         commands.computeIfPresent(
                 "program",

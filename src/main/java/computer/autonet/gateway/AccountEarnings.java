@@ -36,10 +36,10 @@ final class AccountEarnings {
     private static final int PARALLEL_READS = 4;
 
     private final Genesis genesis;
-    private final ProcessAccess log;
+    private final ProcessReads log;
     private final Materializer materializer;
 
-    AccountEarnings(Genesis genesis, ProcessAccess log, Materializer materializer) {
+    AccountEarnings(Genesis genesis, ProcessReads log, Materializer materializer) {
         this.genesis = genesis;
         this.log = log;
         this.materializer = materializer;

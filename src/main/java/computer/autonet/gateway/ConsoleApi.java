@@ -54,7 +54,7 @@ public final class ConsoleApi {
         this.markets = new MarketIndex(log, clock, materializer);
         this.earnings = new AccountEarnings(genesis, log, materializer);
         this.stakes = new Stakes(queries, log, materializer);
-        this.results = new ResultModels(queries, blobs);
+        this.results = new ResultModels(queries, blob -> blobs.bytes(blob.id(), blob.size()));
         this.downloads = new ModelDownloads(results, materializer);
         Executor blocking = materializer.system().dispatchers().lookup(Dispatchers.DefaultBlockingDispatcherId());
         this.rows = new RowInference(results, inference, blocking);

@@ -5,8 +5,6 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.process.access.ChangedLogs;
-import computer.autonet.process.host.ProcessView;
-import computer.autonet.process.host.Question;
 import computer.autonet.protocol.process.Receipt;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,15 +17,12 @@ import org.apache.pekko.stream.javadsl.Source;
  * The gateway's access to the processes of the network, wherever they run. A stage or stream that fails carries a {@link
  * Problem}, or an unexpected exception.
  */
-public interface ProcessAccess {
+public interface ProcessAccess extends ProcessReads {
     /** Has a signed message of this network recorded, or returns the receipt of when it was. */
     CompletionStage<Receipt> submit(MessageCodec.Accepted message);
 
     /** Whether anything is recorded of a process. */
     CompletionStage<Boolean> hasBegun(ProcessId process);
-
-    /** The state of a process now, or a part of it. */
-    CompletionStage<ProcessView> query(ProcessId process, Question question);
 
     /**
      * Shows the state of a process, and what a table of it has under a key, to whoever knows its root.
@@ -50,14 +45,6 @@ public interface ProcessAccess {
      * @return nothing if {@link #entries} has it already; fails when the time is over
      */
     CompletionStage<Optional<Bytes>> next(ProcessId process, long slot, Duration patience);
-
-    /** The entries from a slot on that stand now, as they are stored. */
-    Source<Bytes, NotUsed> entries(ProcessId process, long fromSlot);
-
-    /** The entry of one slot, as it is stored; empty if there is none yet. */
-    default Source<Bytes, NotUsed> entry(ProcessId process, long slot) {
-        return entries(process, slot).take(1);
-    }
 
     /** The processes of these kinds, or of all if there are none, whose hash has the prefix. */
     Source<ProcessId, NotUsed> processIds(Set<Kind> kinds, String hexPrefix);

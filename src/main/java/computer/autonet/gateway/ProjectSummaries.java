@@ -30,11 +30,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Sink;
 
 /** Reads a project and its escrow, and condenses them to a summary (HTTP-14). */
-record ProjectSummaries(Queries queries, ProcessAccess log, Materializer materializer) {
+record ProjectSummaries(Queries queries, ProcessReads log, Materializer materializer) {
     /** No key has this address, so no owner names it as a member. */
     private static final Identity STRANGER = new Identity(Hash.digest("autonet/stranger"));
 
@@ -45,10 +46,14 @@ record ProjectSummaries(Queries queries, ProcessAccess log, Materializer materia
     }
 
     CompletionStage<Summarised> read(ProcessId project, Law law) {
+        return read(project, law, () -> createdMillis(project));
+    }
+
+    CompletionStage<Summarised> read(ProcessId project, Law law, Supplier<CompletionStage<Long>> createdMillis) {
         return queries.project(project)
                 .thenCompose(state -> queries.domain(escrowOf(project), AccountState.class)
                         .thenCombine(
-                                createdMillis(project),
+                                createdMillis.get(),
                                 (escrow, created) ->
                                         new Summarised(state, summary(project, state, escrow, created, law))));
     }
@@ -95,7 +100,7 @@ record ProjectSummaries(Queries queries, ProcessAccess log, Materializer materia
     }
 
     private CompletionStage<Long> createdMillis(ProcessId project) {
-        return log.entries(project, 0)
+        return log.entry(project, 0)
                 .runWith(Sink.head(), materializer)
                 .thenApply(first -> EntryCodec.read(project, first).draft().timestampMillis());
     }

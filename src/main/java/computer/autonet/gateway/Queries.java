@@ -23,10 +23,10 @@ public final class Queries {
     /** Of one table in one answer: as many as it holds with room to spare, at some hundred bytes each. */
     private static final int MAX_ROWS = 1_000;
 
-    private final ProcessAccess log;
+    private final ProcessReads log;
     private final Hash network;
 
-    Queries(ProcessAccess log, Hash network) {
+    Queries(ProcessReads log, Hash network) {
         this.log = log;
         this.network = network;
     }

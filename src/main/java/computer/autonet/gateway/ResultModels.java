@@ -2,7 +2,6 @@ package computer.autonet.gateway;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.ProcessId;
-import computer.autonet.port.Blobs;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelDefinition;
@@ -15,9 +14,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Finds a project's result for downloads and single predictions, and says why a node does not open it (HTTP-16). */
-record ResultModels(Queries queries, Blobs blobs) {
+record ResultModels(Queries queries, BlobSource blobs) {
     record Result(ProcessId project, ProjectState.Founded state) {
         Optional<Problem> refusal() {
+            if (state.bannedBy().isPresent()) {
+                return state.bannedBy().map(Models::banned);
+            }
             if (RoundPolicies.access(state).isConfidential()) {
                 return Optional.of(Inference.confidential());
             }
@@ -53,12 +55,11 @@ record ResultModels(Queries queries, Blobs blobs) {
     }
 
     CompletionStage<byte[]> read(BlobRef blob) {
-        return blobs.bytes(blob.id(), blob.size());
+        return blobs.read(blob);
     }
 
     CompletionStage<Map<String, byte[]>> preprocessing(ModelManifest manifest) {
-        BlobSource source = this::read;
-        return source.readAll(manifest.preprocessing());
+        return blobs.readAll(manifest.preprocessing());
     }
 
     static Problem tooLarge() {

@@ -52,11 +52,11 @@ final class Stakes {
                     (AccountStake.Builder stake) -> stake.getLock().getReleased())
             .thenComparingLong(stake -> -stake.getNumber());
 
-    private final ProcessAccess log;
+    private final ProcessReads log;
     private final Queries queries;
     private final Materializer materializer;
 
-    Stakes(Queries queries, ProcessAccess log, Materializer materializer) {
+    Stakes(Queries queries, ProcessReads log, Materializer materializer) {
         this.log = log;
         this.queries = queries;
         this.materializer = materializer;

@@ -9,12 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Runs a guide's commands for one person, who has a home folder and an environment of their own. */
 class GuideTerminal implements AutoCloseable {
     static final long SECONDS = 120;
 
     private static final String PROGRAM = "(\\./)?autonet ";
+    private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|\\S+");
 
     /** Also the working directory. */
     final Path home;
@@ -69,7 +71,10 @@ class GuideTerminal implements AutoCloseable {
                 environment,
                 List.of(),
                 jvmFlags,
-                line.replaceFirst(PROGRAM, "").split(" ", -1));
+                WORD.matcher(line.replaceFirst(PROGRAM, ""))
+                        .results()
+                        .map(word -> word.group(word.group(1) == null ? 0 : 1))
+                        .toArray(String[]::new));
         started.add(command);
         return command;
     }

@@ -2,7 +2,9 @@ package computer.autonet.app;
 
 import static computer.autonet.app.GuideTerminal.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
+import computer.autonet.gateway.http.Browser;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.GuidePage;
@@ -12,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -173,12 +176,62 @@ class GuidesTest {
         page.assertFinished();
     }
 
-    private void startNodeAndJoin(GuidePage page) throws Exception {
+    @Test
+    @Tag("faults")
+    @Tag("alone")
+    void inTheDecisionGuideTwoOfThreeApproveATrainingAndAJurorClosesAProject() throws Exception {
+        Browser.assumeInstalled();
+        GuidePage page = read("docs/guides/decide.md");
+        List<String> joined = found("(?m)^(?:identity|address) .*?([0-9a-f]{64})", startNodeAndJoin(page));
+        String dao = lastId("dao", page.commands().replace("BOB", joined.get(0)).replace("CAROL", joined.get(1)));
+        String proposal = lastId("proposal", page.commands().replace("DAO", dao));
+        List<String> links = new ArrayList<>();
+        for (String line : page.commands().lines().toList()) {
+            links.add(terminal.start(line).await("open ", SECONDS).strip());
+        }
+
+        Runnable afterApproval = () -> assertThatCode(() -> {
+                    terminal.type(page.commands().replace("PROPOSAL", proposal));
+                    String project = lastId("project", page.commands());
+                    terminal.type(page.commands().replace("PROJECT", project));
+                })
+                .doesNotThrowAnyException();
+
+        assertThat(Browser.run(
+                        "/console-local.mjs",
+                        afterApproval,
+                        Browser.screenshots("decide"),
+                        "guide",
+                        links.get(0),
+                        links.get(1)))
+                .isEqualTo("passed\n");
+        assertThat(home.resolve("data/lab-model/model.safetensors")).isNotEmptyFile();
+        page.assertFinished();
+    }
+
+    /** Runs the commands, and returns the last id of that kind that they print. */
+    private String lastId(String kind, String commands) throws Exception {
+        List<String> ids = found("(" + kind + ":[0-9a-f]{64})", terminal.type(commands));
+        return ids.get(ids.size() - 1);
+    }
+
+    private static List<String> found(String regex, String printed) {
+        return Pattern.compile(regex)
+                .matcher(printed)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    /** Returns what the joining members see. */
+    private String startNodeAndJoin(GuidePage page) throws Exception {
         terminal.type(page.commands());
         assertThat(terminal.type(page.commands()))
                 .as("an invitation to loopback")
                 .contains("warning");
-        assertThat(terminal.type(page.commands())).as("the grant").contains("600");
+        String joined = terminal.type(page.commands());
+        assertThat(joined).as("the grant").contains("600");
+        return joined;
     }
 
     private GuidePage read(String file) throws IOException {

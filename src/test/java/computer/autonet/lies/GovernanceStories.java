@@ -2,6 +2,7 @@ package computer.autonet.lies;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
@@ -9,6 +10,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.cli.console.ConsoleActions;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Risk;
 import computer.autonet.engine.governance.jury.MachineJudge;
@@ -31,6 +33,8 @@ import computer.autonet.service.cloud.ComputeProvider;
 import computer.autonet.service.cloud.DeploymentWatcher;
 import computer.autonet.service.cloud.ProviderSteps;
 import computer.autonet.service.cloud.ReplicaIngress;
+import computer.autonet.support.JsonMappers;
+import computer.autonet.terminal.Session;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -54,9 +58,29 @@ final class GovernanceStories {
         return new Story("circle")
                 .commands(
                         "dao create --name family --charter circle --fund 50 --set signatures=2 --member alice --member bob",
-                        "proposal create #dao --title Rent --pay bob=20",
-                        "circle approve #proposal",
-                        "circle decline $proposal --as bob");
+                        "proposal create #dao --title Rent --pay bob=20")
+                .step("console approve", inConsole("alice", "proposal", "approve"))
+                .aside()
+                .commands("circle approve #proposal", "circle decline $proposal --as bob");
+    }
+
+    /** What the confirmation says about the action's effect counts too. */
+    private static Story.Action inConsole(String name, String kind, String action) {
+        return run -> {
+            Session session = run.session();
+            var console = new ConsoleActions(() -> session, name, Cast.key(name), Optional.empty());
+            JsonNode shown = JsonMappers.JSON.readTree(console.answer(
+                            "Prepare",
+                            JsonMappers.JSON.valueToTree(
+                                    Map.of("process", run.newest(kind).toString(), "action", action)))
+                    .json());
+            run.result(
+                    "confirmation",
+                    List.of(shown.get("title"), shown.get("subject"), shown.get("facts"))
+                            .toString());
+            console.answer("Confirm", shown);
+            console.followUp(failure -> run.log(failure.toString()));
+        };
     }
 
     static Story organisations() {
@@ -106,7 +130,10 @@ final class GovernanceStories {
                 .atEveryDepth()
                 .commands("jury evidence #trial Draft --file ~/draft")
                 .after(Duration.ofMinutes(5))
-                .commands("jury disclose $trial", "jury vote $trial accepted --as carol")
+                .commands("jury disclose $trial")
+                .step("console rule", inConsole("carol", "trial", "1"))
+                .aside()
+                .commands("jury vote $trial accepted --as carol")
                 .step("jury read", run -> {
                     run.command("jury read $trial --as carol --out ~/out");
                     try (Stream<Path> files = Files.list(run.folder.resolve("out"))) {

@@ -23,6 +23,7 @@ import computer.autonet.terminal.Reports;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SignerOptions;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -102,25 +103,29 @@ public final class CircleCommands implements Runnable {
         }
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProposalRules.KIND, proposal);
-            Motion motion = ProposalCommands.motion(session, id);
-            Hash seen = DigestOption.confirm(session, digest.expected(), VoteDigests.of(motion));
-            if (!(motion.charter().procedure() instanceof Procedure.Signatures signatures)) {
-                throw CliException.users(
-                        "NOT_A_CIRCLE",
-                        motion.dao().brief() + " decides without signatures",
-                        "see " + Program.called() + " proposal show " + id.brief() + " for its decision rules");
-            }
-            var vote = new ProposalCommand.Vote(
-                    List.of(choice), ProposalCommands.entry(ProposalCommands.book(session, motion), key));
-            Report report = Reports.applied(session.submit(key, id, new BoundCommand(vote, seen)))
-                    .with("digest", seen);
-            ProposalState.Put put = ProposalCommands.read(session.live().accept(Risk.DISPLAY), id);
-            output.print(
-                    put instanceof ProposalState.Voting voting
-                            ? report.with("signatures", signed(voting) + " of " + signatures.needed())
-                            : report.with("stage", ProposalReport.stage(put)));
+            output.print(sign(session, key, id, choice, digest.expected()));
         }
         return 0;
+    }
+
+    /** @param choice 1 approves, and 0 declines */
+    static Report sign(Session session, SigningKey key, ProcessId id, int choice, Optional<String> digest) {
+        Motion motion = ProposalCommands.motion(session, id);
+        Hash seen = DigestOption.confirm(session, digest, VoteDigests.of(motion));
+        if (!(motion.charter().procedure() instanceof Procedure.Signatures signatures)) {
+            throw CliException.users(
+                    "NOT_A_CIRCLE",
+                    motion.dao().brief() + " decides without signatures",
+                    "see " + Program.called() + " proposal show " + id.brief() + " for its decision rules");
+        }
+        var vote = new ProposalCommand.Vote(
+                List.of(choice), ProposalCommands.entry(ProposalCommands.book(session, motion), key));
+        Report report = Reports.applied(session.submit(key, id, new BoundCommand(vote, seen)))
+                .with("digest", seen);
+        ProposalState.Put put = ProposalCommands.read(session.live().accept(Risk.DISPLAY), id);
+        return put instanceof ProposalState.Voting voting
+                ? report.with("signatures", signed(voting) + " of " + signatures.needed())
+                : report.with("stage", ProposalReport.stage(put));
     }
 
     private static long signed(ProposalState.Voting voting) {

@@ -2,15 +2,14 @@ package computer.autonet.cli.governance;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
-import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.storage.EncryptedFiles;
+import computer.autonet.client.JuryDuty;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtRules;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.trial.JurySeat;
-import computer.autonet.protocol.trial.Panel;
 import computer.autonet.protocol.trial.Ruling;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialRules;
@@ -35,7 +34,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -191,36 +189,44 @@ public final class JuryCommands implements Runnable {
             @Parameters(paramLabel = "ID", description = "The trial.") String trial) {
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(TrialRules.KIND, trial);
-            TrialState.Opened state = read(session, id);
-            List<Report> evidence = new ArrayList<>();
-            state.evidence()
-                    .forEach(exhibit -> evidence.add(new Report()
-                            .with("party", exhibit.party())
-                            .with("text", exhibit.text())
-                            .with("blob", exhibit.blob())));
-            List<Report> votes = new ArrayList<>();
-            for (int round = 0; round < state.panels().size(); round++) {
-                for (JurySeat seat : state.panels().get(round).seats()) {
-                    votes.add(new Report()
-                            .with("round", round + 1)
-                            .with("juror", seat.juror())
-                            .with("model", seat.model())
-                            .with("vote", vote(state, seat)));
-                }
-            }
-            output.print(new Report()
-                    .with("trial", id)
-                    .with("court", state.matter().court())
-                    .with("question", state.matter().question())
-                    .with("text", state.matter().text())
-                    .with("stage", stage(state))
-                    .with("ruling", ruling(state, state.ruling()))
-                    .with("evidence for", state.matter().confidential() ? "parties and jurors" : "everybody")
-                    .with("judges", CourtCommands.judges(state.matter().terms()))
-                    .with("evidence", evidence)
-                    .with("votes", votes));
+            output.print(describe(id, read(session, id)));
         }
         return 0;
+    }
+
+    static Report describe(ProcessId id, TrialState.Opened state) {
+        List<Report> evidence = new ArrayList<>();
+        state.evidence()
+                .forEach(exhibit -> evidence.add(new Report()
+                        .with("party", exhibit.party())
+                        .with("text", exhibit.text())
+                        .with("blob", exhibit.blob())));
+        List<Report> votes = new ArrayList<>();
+        for (int round = 0; round < state.panels().size(); round++) {
+            for (JurySeat seat : state.panels().get(round).seats()) {
+                votes.add(new Report()
+                        .with("round", round + 1)
+                        .with("juror", seat.juror())
+                        .with("model", seat.model())
+                        .with("vote", vote(state, seat)));
+            }
+        }
+        return new Report()
+                .with("trial", id)
+                .with("court", state.matter().court())
+                .with("question", state.matter().question())
+                .with("text", state.matter().text())
+                .with(
+                        "effect",
+                        state.matter()
+                                .report()
+                                .map(report -> "no bans the project; yes costs the reporter " + report.bond() + " ATN"))
+                .with("stage", stage(state))
+                .with("ruling", ruling(state, state.ruling()))
+                .with("evidence for", state.matter().confidential() ? "parties and jurors" : "everybody")
+                .with("judges", CourtCommands.judges(state.matter().terms()))
+                .with("evidence", evidence)
+                .with("votes", votes);
     }
 
     static String ruling(TrialState.Opened state, int choice) {
@@ -339,14 +345,6 @@ public final class JuryCommands implements Runnable {
                 (session, key, id, state) -> new PrivateTrial(session, key, id, state).read(out));
     }
 
-    private static Hash salt(SigningKey key, ProcessId trial, TrialState.Opened state) {
-        return Hash.of(key.salt(trial, state.round(), "vote").toArray());
-    }
-
-    private static Hash seal(SigningKey key, ProcessId trial, TrialState.Opened state, int choice) {
-        return Panel.seal(trial, state.round(), key.identity(), choice, salt(key, trial, state));
-    }
-
     @Command(
             name = "vote",
             mixinStandardHelpOptions = true,
@@ -371,7 +369,7 @@ public final class JuryCommands implements Runnable {
                 throw CliException.users(
                         "RULING_UNKNOWN", "there is no ruling '" + ruling + "'", "choose none or one of " + rulings);
             }
-            return Reports.applied(session.submit(key, id, new TrialCommand.Seal(seal(key, id, state, choice))))
+            return Reports.applied(session.submit(key, id, JuryDuty.commit(key, id, state, choice)))
                     .with(
                             "next",
                             Program.called() + " jury reveal " + id.brief() + " --as " + signer.name()
@@ -390,14 +388,7 @@ public final class JuryCommands implements Runnable {
             @Mixin SignerOptions signer,
             @Parameters(paramLabel = "ID", description = "The trial.") String trial) {
         return act(output, gateway, signer, trial, (session, key, id, state) -> {
-            Optional<Hash> sealed = state.panels().isEmpty() || state.stage() == Stage.DRAWING
-                    ? Optional.empty()
-                    : state.panel().seat(key.identity()).flatMap(JurySeat::seal);
-            // The key finds the salt again, and there are few rulings.
-            int choice = IntStream.rangeClosed(0, state.matter().rulings().size())
-                    .filter(each ->
-                            sealed.filter(seal(key, id, state, each)::equals).isPresent())
-                    .findFirst()
+            TrialCommand.Reveal reveal = JuryDuty.reveal(key, id, state)
                     .orElseThrow(() -> CliException.users(
                             "VOTE_MISSING",
                             key.identity().brief() + " has not committed a vote in this round",
@@ -406,17 +397,17 @@ public final class JuryCommands implements Runnable {
                 // Even a refused reveal would show the vote to the gateway.
                 throw CliException.users("WRONG_PHASE", stage(state), "reveal once all jurors have committed");
             }
-            return Reports.applied(session.submit(
-                            key, id, new TrialCommand.Reveal(choice, salt(key, id, state), Optional.empty())))
-                    .with("vote", ruling(state, choice));
+            return Reports.applied(session.submit(key, id, reveal)).with("vote", ruling(state, reveal.choice()));
         });
     }
 
     @Command(
             name = "appeal",
             mixinStandardHelpOptions = true,
-            description =
-                    "Appeal a ruling of N jurors by paying for a new panel of 2N+1. At most three appeals are allowed.",
+            description = {
+                "Appeal a ruling of N jurors by paying for a new panel of 2N+1. At most three appeals are allowed.",
+                "A dismissed report goes to the named jurors."
+            },
             footer = "Example: autonet jury appeal trial:1234abcd --as alice")
     int appeal(
             @Mixin OutputOptions output,
@@ -429,7 +420,7 @@ public final class JuryCommands implements Runnable {
                         "WRONG_PHASE", stage(state), "appeal after a ruling and before it becomes final");
             }
             var terms = state.matter().terms();
-            int jurors = terms.seats(state.round() + 1);
+            int jurors = state.matter().appealSeats(state.round() + 1);
             Amount fees = terms.fee().share(jurors, 1);
             return Reports.applied(session.submit(
                             key,

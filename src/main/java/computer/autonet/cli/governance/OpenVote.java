@@ -2,8 +2,11 @@ package computer.autonet.cli.governance;
 
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.RollBook;
+import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.protocol.dao.Tabled;
+import computer.autonet.protocol.proposal.Motion;
 import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
@@ -20,7 +23,8 @@ record OpenVote(ProcessId proposal, String title, long endsMillis) {
         for (Tabled tabled : state.proposals().values()) {
             if (tabled.stage() == Tabled.Stage.OPEN) {
                 session.await(session.client().state(tabled.proposal(), ProposalState.Voting.class))
-                        .filter(voting -> lacks(session, voting, member))
+                        .filter(voting -> lacks(voting, member)
+                                && isEligible(ProposalCommands.book(session, voting.motion()), voting.motion(), member))
                         .ifPresent(voting ->
                                 open.add(new OpenVote(tabled.proposal(), tabled.title(), voting.endsMillis())));
             }
@@ -29,13 +33,16 @@ record OpenVote(ProcessId proposal, String title, long endsMillis) {
         return open;
     }
 
-    private static boolean lacks(Session session, ProposalState.Voting voting, Identity member) {
+    static boolean lacks(ProposalState.Voting voting, Identity member) {
         return !voting.ballots().containsKey(member)
                 && !voting.motion().excludes(member)
-                && !voting.represented().containsKey(member)
-                && ProposalCommands.book(session, voting.motion())
-                        .ballot(member)
-                        .isPresent();
+                && !voting.represented().containsKey(member);
+    }
+
+    /** Whether the proposal's roll lets this key vote. Agents cannot sign in a circle. */
+    static boolean isEligible(RollBook book, Motion motion, Identity voter) {
+        return (motion.charter().procedure() instanceof Procedure.Signatures ? book.entry(voter) : book.ballot(voter))
+                .isPresent();
     }
 
     Report report() {

@@ -125,6 +125,7 @@ public final class ProposalCommands implements Runnable {
         try (Session session = gateway.open(equipment.connector())) {
             List<Measure> wanted = measures.measures(session, who -> signer.owner(equipment, gateway, who), letter);
             measures.ratified(session, title, text).ifPresent(wanted::add);
+            measures.answered(session, text).ifPresent(wanted::add);
             wanted.addAll(measures.asked(session, who -> signer.owner(equipment, gateway, who)));
             if (choices != null && !wanted.isEmpty()) {
                 throw new ParameterException(
@@ -238,12 +239,7 @@ public final class ProposalCommands implements Runnable {
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProposalRules.KIND, proposal);
             ProposalState.Put put = read(session, id);
-            var remarks = new TreeMap<Long, String>();
-            put.remarks().forEach((number, remark) -> {
-                if (remark.hidden().isEmpty()) {
-                    remarks.put(number, remark.text());
-                }
-            });
+            SortedMap<Long, String> remarks = visibleRemarks(put);
             if (remarks.isEmpty()) {
                 throw CliException.users("NO_REMARKS", "the proposal has no comments", "add one with proposal discuss");
             }
@@ -282,6 +278,16 @@ public final class ProposalCommands implements Runnable {
                     .with("facts", listed));
         }
         return 0;
+    }
+
+    static SortedMap<Long, String> visibleRemarks(ProposalState.Put put) {
+        var remarks = new TreeMap<Long, String>();
+        put.remarks().forEach((number, remark) -> {
+            if (remark.hidden().isEmpty()) {
+                remarks.put(number, remark.text());
+            }
+        });
+        return remarks;
     }
 
     private static Report written(
@@ -330,11 +336,14 @@ public final class ProposalCommands implements Runnable {
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProposalRules.KIND, proposal);
-            RollEntry entry = entry(book(session, motion(session, id)), key);
-            output.print(
-                    Reports.applied(session.submit(key, id, new ProposalCommand.Post(text, answers, entry, side))));
+            output.print(Reports.applied(comment(session, key, id, text, answers, side)));
         }
         return 0;
+    }
+
+    static Receipt comment(Session session, SigningKey key, ProcessId id, String text, long answers, Remark.Side side) {
+        RollEntry entry = entry(book(session, motion(session, id)), key);
+        return session.submit(key, id, new ProposalCommand.Post(text, answers, entry, side));
     }
 
     static RollBook book(Session session, Motion motion) {
@@ -440,7 +449,7 @@ public final class ProposalCommands implements Runnable {
         return Reports.applied(receipt).with("vote", vote).with("also for", Report.count(others, "member"));
     }
 
-    private static List<Integer> ranked(String vote) {
+    static List<Integer> ranked(String vote) {
         return switch (vote) {
             case "yes" -> List.of(1);
             case "no" -> List.of(0);

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /** Flags that select the user's language-model endpoint. */
 @Topic("Language model")
-final class WriterOptions {
+public final class WriterOptions {
     /** A small model on a slow machine writes a few words a second. */
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 

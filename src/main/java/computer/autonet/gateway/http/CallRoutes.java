@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apache.pekko.http.javadsl.marshalling.sse.EventStreamMarshalling;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.headers.EntityTag;
@@ -68,12 +67,7 @@ final class CallRoutes extends AllDirectives {
 
     private Route answered(Call call, Message request) {
         return call.streams()
-                ? optionalHeaderValueByName("Last-Event-ID", last -> {
-                    Message resumed = Events.resumed(request, last);
-                    return onSuccess(
-                            Events.of(resumed, call.stream(gateway, resumed), materializer),
-                            events -> completeOK(events, EventStreamMarshalling.toEventStream()));
-                })
+                ? Events.route(request, resumed -> call.stream(gateway, resumed), materializer)
                 : onSuccess(call.answer(gateway, request), answer -> {
                     byte[] text = Decoded.write(answer).getBytes(StandardCharsets.UTF_8);
                     Route whole = complete(HttpEntities.create(ContentTypes.APPLICATION_JSON, text));

@@ -22,6 +22,7 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.EntityTag;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.javadsl.server.AllDirectives;
+import org.apache.pekko.http.javadsl.server.Directives;
 import org.apache.pekko.http.javadsl.server.ExceptionHandler;
 import org.apache.pekko.http.javadsl.server.RejectionHandler;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -44,10 +45,10 @@ final class Edge extends AllDirectives {
         var bodies = new Bodies(new PartialMessages(), materializer);
         this.routes = concat(
                         new BlobRoutes(gateway).route(),
-                        new ModelRoutes(gateway.console()).route(),
+                        new ModelRoutes(gateway.console()::download).route(),
                         new CallRoutes(gateway, bodies, materializer).route(),
                         new AoRoutes(gateway, bodies).route(),
-                        new ConsoleRoutes().route(),
+                        new ConsoleRoutes(ConsoleRoutes.READ_ONLY).route(),
                         path("openapi.json", () -> get(() -> document(OpenApi.document(Call.all())))))
                 .seal(rejections(), failures())
                 .handler(system);
@@ -87,7 +88,7 @@ final class Edge extends AllDirectives {
     }
 
     /** What no route takes, in the words of the other refusals. */
-    private static RejectionHandler rejections() {
+    static RejectionHandler rejections() {
         return RejectionHandler.defaultHandler().mapRejectionResponse(response -> {
             StatusCode status = response.status();
             Problem problem = status.equals(StatusCodes.NOT_FOUND)
@@ -107,13 +108,13 @@ final class Edge extends AllDirectives {
         });
     }
 
-    private ExceptionHandler failures() {
+    static ExceptionHandler failures() {
         return ExceptionHandler.newBuilder()
                 .match(
                         ExceptionWithErrorInfo.class,
-                        e -> complete(ProblemResponses.of(
+                        e -> Directives.complete(ProblemResponses.of(
                                 Problem.of(Code.MALFORMED, e.info().summary(), "send a request as RFC 9110 says"))))
-                .matchAny(failure -> complete(ProblemResponses.of(Problems.of(failure))))
+                .matchAny(failure -> Directives.complete(ProblemResponses.of(Problems.of(failure))))
                 .build();
     }
 }

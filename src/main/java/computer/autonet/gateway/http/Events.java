@@ -12,9 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.http.javadsl.marshalling.sse.EventStreamMarshalling;
 import org.apache.pekko.http.javadsl.model.sse.ServerSentEvent;
+import org.apache.pekko.http.javadsl.server.Directives;
+import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.japi.pf.PFBuilder;
 import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.Materializer;
@@ -41,8 +45,19 @@ final class Events {
 
     private Events() {}
 
+    /** Answers a request with its stream. */
+    static Route route(
+            Message request, Function<Message, Source<? extends Message, NotUsed>> stream, Materializer materializer) {
+        return Directives.optionalHeaderValueByName("Last-Event-ID", last -> {
+            Message resumed = resumed(request, last);
+            return Directives.onSuccess(
+                    of(resumed, stream.apply(resumed), materializer),
+                    events -> Directives.completeOK(events, EventStreamMarshalling.toEventStream()));
+        });
+    }
+
     /** The request, counting from the slot after the last event that the caller had. */
-    static Message resumed(Message request, Optional<String> lastEventId) {
+    private static Message resumed(Message request, Optional<String> lastEventId) {
         FieldDescriptor from = request.getDescriptorForType().findFieldByName(FROM);
         if (from == null || lastEventId.isEmpty()) {
             return request;
@@ -60,7 +75,7 @@ final class Events {
     }
 
     /** @return fails if the gateway refuses the stream at its beginning */
-    static CompletionStage<Source<ServerSentEvent, NotUsed>> of(
+    private static CompletionStage<Source<ServerSentEvent, NotUsed>> of(
             Message request, Source<? extends Message, NotUsed> answers, Materializer materializer) {
         var begun = new CompletableFuture<Done>();
         // It runs from here on, so that a refusal can still be an answer of its own.

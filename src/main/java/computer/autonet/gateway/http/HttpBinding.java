@@ -12,14 +12,16 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.ServerBinding;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.MediaTypes;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
+import org.apache.pekko.japi.function.Function;
 import org.apache.pekko.stream.javadsl.Flow;
 
 /** An HTTP/1.1 server that is listening: the gateway's calls as JSON, with or without TLS. */
 public final class HttpBinding {
     /** HTTP-04: as long as a request's body may take. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final ServerBinding binding;
 
@@ -58,6 +60,22 @@ public final class HttpBinding {
             List<String> origins,
             GatewayEndpoint gateway,
             Duration patience) {
+        return serve(
+                system,
+                host,
+                port,
+                wires,
+                patience,
+                new Edge(system, wires, new Origins(host, origins), gateway)::answer);
+    }
+
+    static CompletionStage<HttpBinding> serve(
+            ActorSystem<?> system,
+            String host,
+            int port,
+            TransportSettings wires,
+            Duration patience,
+            Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
         var config =
                 ConfigFactory.parseString("""
                         pekko.http.server {
@@ -82,7 +100,7 @@ public final class HttpBinding {
                 .withSettings(settings.withParserSettings(parser))
                 .bindFlow(Flow.<HttpRequest>create()
                         .via(new PromptRequests(patience))
-                        .mapAsync(1, new Edge(system, wires, new Origins(host, origins), gateway)::answer))
+                        .mapAsync(1, handler))
                 .thenApply(HttpBinding::new);
     }
 

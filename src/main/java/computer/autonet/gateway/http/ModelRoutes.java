@@ -3,7 +3,9 @@ package computer.autonet.gateway.http;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.gateway.ConsoleApi;
+import computer.autonet.gateway.ModelDownloads;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
@@ -18,19 +20,19 @@ import org.apache.pekko.http.javadsl.server.Route;
 final class ModelRoutes extends AllDirectives {
     static final String PATH = "models";
 
-    private static final Pattern ID = Pattern.compile("[0-9a-f]{" + 2 * Hash.SIZE + "}");
+    static final Pattern ID = Pattern.compile("[0-9a-f]{" + 2 * Hash.SIZE + "}");
 
-    private final ConsoleApi console;
+    private final Function<ProcessId, CompletionStage<ModelDownloads.Archive>> download;
 
-    ModelRoutes(ConsoleApi console) {
-        this.console = console;
+    ModelRoutes(Function<ProcessId, CompletionStage<ModelDownloads.Archive>> download) {
+        this.download = download;
     }
 
     Route route() {
         return path(
                 PathMatchers.segment("v1").slash(PATH).slash(PathMatchers.segment(ID)),
                 hex -> get(() -> onSuccess(
-                        console.download(new ProcessId(Kind.PROJECT, Hash.ofHex(hex))),
+                        download.apply(new ProcessId(Kind.PROJECT, Hash.ofHex(hex))),
                         archive -> complete(HttpResponse.create()
                                 .addHeader(RawHeader.create(
                                         "Content-Disposition", "attachment; filename=\"" + archive.fileName() + "\""))

@@ -49,7 +49,9 @@ class FederationConsoleTest {
                             start(node, "finished", SUMS, SUMS, SUMS, SUMS, SUMS),
                             "finished|was present at the end",
                             start(node, "running", SUMS, SUMS, SUMS, SUMS, SUMS - 1),
-                            "1 of 5|has not sent its part|goes on without"))
+                            "1 of 5|has not sent its part|goes on without",
+                            "#/",
+                            "Studies|joining|running|finished"))
                     .startsWith("passed");
         } finally {
             threads.shutdownNow();

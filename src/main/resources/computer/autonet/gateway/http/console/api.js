@@ -1,8 +1,11 @@
 // The node's public API (/openapi.json), and how its values are read.
 
+/** Whether `autonet console` serves the pages, and not a node. */
+export const isLocal = () => Boolean(document.querySelector('script[src="local.js"]'));
+
 export class Refusal extends Error {}
 
-async function answer(response) {
+export async function answer(response) {
   if (response.ok) return response;
   const problem = await response.json().catch(() => ({ detail: response.statusText }));
   throw new Refusal(`${problem.code ?? response.status}: ${problem.detail}${problem.remedy ? `; ${problem.remedy}` : ''}`);

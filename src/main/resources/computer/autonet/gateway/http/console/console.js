@@ -6,6 +6,7 @@ const PAUSE_MILLIS = 500;
 const RETRY_MILLIS = 5000;
 
 const main = document.getElementById('main');
+const status = document.getElementById('status');
 let leave = () => {};
 let shown = 0;
 let settled = false;
@@ -47,6 +48,8 @@ async function show(moved) {
     leave();
     leave = () => {};
     settled = false;
+    main.setAttribute('aria-busy', 'true');
+    status.textContent = 'Loading…';
   } else if (!settled) {
     changed = true;
     return;
@@ -64,12 +67,15 @@ async function show(moved) {
   } catch (failure) {
     if (!moved) {
       // What is there can still be read.
+      if (mine === shown) status.textContent = `This page may be out of date. ${failure.message}`;
       setTimeout(soon, RETRY_MILLIS);
       return;
     }
     content = { title: 'This cannot be shown', body: [el('p', { class: 'error', role: 'alert' }, failure.message)] };
   }
   if (mine !== shown) return;
+  main.removeAttribute('aria-busy');
+  status.textContent = '';
   clearTimeout(refresh);
   if (content.refreshMillis) refresh = setTimeout(soon, content.refreshMillis);
   document.title = `${content.title} – Autonet`;

@@ -1,9 +1,9 @@
 // @ts-check
 // The page of a federation's study: its progress, and who is missing. Nodes know neither its name nor how many sums it will have.
 
-import { brief, time } from './api.js';
+import { brief, process, processes, time } from './api.js';
 import { records } from './records.js';
-import { el, facts, person, section } from './view.js';
+import { el, facts, link, person, section } from './view.js';
 import { cards, duration } from './widgets.js';
 
 /**
@@ -93,4 +93,18 @@ export function federation(id, study) {
       el('p', { class: 'soft' }, "Only members know the study's name, its planned rounds and its results."),
     ],
   };
+}
+
+/** Each listed study costs a request. */
+const MAX_LISTED = 10;
+
+/** The first page's section, if there are studies. */
+export async function studyList() {
+  /** @type {string[]} */
+  const ids = await processes('federation', { max_rows: MAX_LISTED + 1 });
+  const found = await Promise.all(ids.slice(0, MAX_LISTED).map(async id => ({ id, study: /** @type {Study} */ ((await process(id, 1)).state) })));
+  const rows = found.filter(({ study }) => study.terms || study.joins?.length).map(({ id, study }) => [link(id), PHASES[phaseOf(study)],
+    String((study.terms ?? study.joins[0].value.terms).members.length), String(study.sum.number)]);
+  return ids.length ? section('Studies', records('Studies', ['study', 'state', '#members', '#complete sums'], rows),
+    ids.length > MAX_LISTED ? el('p', {}, el('a', { href: '#/processes/federation' }, 'All studies')) : undefined) : undefined;
 }

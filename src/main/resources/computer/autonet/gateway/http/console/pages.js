@@ -1,9 +1,9 @@
 // One function for each page: it reads the API and gives a title and what stands below it.
 
-import { KEPT, atn, brief, get, hex, kindNames, log, process, processes, processId, size, time, words } from './api.js';
+import { KEPT, answer, atn, brief, get, hex, isLocal, kindNames, log, process, processes, processId, size, time, words } from './api.js';
 import { bridge } from './bridge.js';
 import { cloud, deployment } from './deployment.js';
-import { federation } from './federation.js';
+import { federation, studyList } from './federation.js';
 import { identityTree } from './identity.js';
 import { market, markets } from './market.js';
 import { projectOverview } from './project.js';
@@ -58,18 +58,21 @@ const problemTable = found => table('Problems', ['title', '#pieces', '#solved', 
     String(state.teams.length), state.stage.replace('STAGE_', '').toLowerCase()]));
 
 async function network() {
-  const [known, list] = await Promise.all([get('GetNetwork'), projectList()]);
+  const [known, list, studies] = await Promise.all([get('GetNetwork'), projectList(), studyList()]);
+  const changed = new URLSearchParams((known.law.changed ?? []).map(({ key, value }) => [key, value]));
+  const written = await (await answer(await fetch(`parameters?${changed}`))).json();
   return {
     title: `Network ${known.name}`,
     refreshMillis: LIST_REFRESH_MILLIS,
     body: [
       section('Projects', list),
+      studies,
       section('This network', facts([
         ['id', el('code', {}, hex(known.networkId))],
         ['time', time(known.nowMillis)],
         ['issued', `${atn(known.issued)} ATN`],
         ['treasury', person(known.treasury)],
-        ['protocol parameters', (known.law.changed ?? []).map(each => `${each.key} ${each.value}`).join(', ') || 'all defaults'],
+        ['protocol parameters', (known.law.changed ?? []).map(each => `${each.key} ${written[each.key]}`).join(', ') || 'all defaults'],
       ])),
       (known.enacted ?? []).length
         ? section('Scheduled parameter changes', table('Changes', ['from', 'parameters'], known.enacted.map(next => [time(next.fromMillis), next.changed]))) : undefined,
@@ -103,7 +106,7 @@ const certificate = ({ certificate: { number, entries, logRoot, stateRoot }, atM
   ['signed by', signatures.flatMap(({ key }) => [person(key), ' '])]]);
 
 async function nodes() {
-  const [{ members: cluster = [] }, overlay] = await Promise.all([get('ListMembers'), get('GetOverlay')]);
+  const [{ members: cluster = [] }, overlay] = isLocal() ? [{}, {}] : await Promise.all([get('ListMembers'), get('GetOverlay')]);
   const asked = cluster.find(({ disk }) => disk);
   const [committee] = await states(await processes('committee'));
   const certified = committee?.state.certification?.last;
@@ -112,14 +115,16 @@ async function nodes() {
   return {
     title: 'Nodes',
     body: [
-      section('Cluster', table('Nodes of the cluster', ['name', 'state', 'version', '#shards', '#processes in memory'],
-        cluster.map(node => [node.name, node.reachable ? node.status : el('span', { class: 'bad' }, 'does not answer'), node.version, ...hosted(node)]))),
-      section('Storage',
-        asked ? facts([[`blobs on ${asked.name}`, size(asked.disk.blobBytes)], ['free disk space', size(asked.disk.freeBytes)]]) : undefined,
-        table('Storage that nodes offer to others', ['address', 'identity', '#free', '#ATN per GiB per day'],
-          [overlay.self, ...(overlay.nodes ?? [])].filter(Boolean).flatMap(offered))),
-      section('Overlay', table('Known nodes', ['address', 'identity', 'zone', 'round-trip time'],
-        [...(overlay.self ? [row(overlay.self, true)] : []), ...(overlay.nodes ?? []).map(node => row(node, false))])),
+      isLocal() ? el('p', {}, "No checkpoint covers a node's cluster, storage and overlay, so only its own console shows them.") : [
+        section('Cluster', table('Nodes of the cluster', ['name', 'state', 'version', '#shards', '#processes in memory'],
+          cluster.map(node => [node.name, node.reachable ? node.status : el('span', { class: 'bad' }, 'does not answer'), node.version, ...hosted(node)]))),
+        section('Storage',
+          asked ? facts([[`blobs on ${asked.name}`, size(asked.disk.blobBytes)], ['free disk space', size(asked.disk.freeBytes)]]) : undefined,
+          table('Storage that nodes offer to others', ['address', 'identity', '#free', '#ATN per GiB per day'],
+            [overlay.self, ...(overlay.nodes ?? [])].filter(Boolean).flatMap(offered))),
+        section('Overlay', table('Known nodes', ['address', 'identity', 'zone', 'round-trip time'],
+          [...(overlay.self ? [row(overlay.self, true)] : []), ...(overlay.nodes ?? []).map(node => row(node, false))])),
+      ],
       section('Validator set', committee
         ? [facts([['process', link(committee.id)], ['epoch', String(Number(committee.state.beacon.epoch) + 1)]]),
         table('Members', ['member', '#stake in ATN', 'presence'], (committee.state.members ?? []).map(({ key, value }) =>

@@ -1,13 +1,13 @@
 // @ts-check
 // What a project's owner wants to know first: progress, time, money, whom it waits for, the curves and the model.
 
-import { atn, brief, get, time, words } from './api.js';
+import { atn, brief, get, isLocal, processId, time, words } from './api.js';
 import { bountySection } from './bounties.js';
 import { ROUNDS, lineChart } from './chart.js';
 import { measured } from './measure.js';
 import { modelSection } from './model.js';
 import { modelReviews } from './reviews.js';
-import { el, person, section } from './view.js';
+import { el, link, person, section } from './view.js';
 import { cards, duration, phaseBadge, progress } from './widgets.js';
 
 /**
@@ -26,6 +26,8 @@ import { cards, duration, phaseBadge, progress } from './widgets.js';
  * @property {{ recipe: { model: string, manifest?: object }, ownerData?: { scaling?: { bestRound?: object } } }} terms
  * @property {Attempt[]} summaries
  * @property {string[]} models
+ * @property {{ kind: number, hash: string }} [bannedBy]
+ * @property {{ closing: boolean }} [scaling]
  * @property {{ rounds: import('./bounties.js').Round[] }} [bountyLedger]
  * @property {{ withdrawn: { round: number }[], pending: { round: number, earnings: { amount: string }[] }[] }} [finality]
  */
@@ -78,7 +80,8 @@ function roundTimes(entries) {
  */
 function timeLeft({ summary, nowMillis }, state, entries) {
   if (summary.phase === 'PROJECT_PHASE_COMPLETE') return ['none', summary.roundsDone < summary.rounds ? 'stopped early: the loss no longer fell' : 'finished'];
-  if (summary.phase === 'PROJECT_PHASE_CLOSED') return ['none', 'closed by its owner'];
+  if (summary.phase === 'PROJECT_PHASE_CLOSED') return ['none', state.bannedBy ? 'closed by a ruling' : 'closed by its owner'];
+  if (state.scaling?.closing) return ['almost none', 'it closes after the work under way'];
   if (summary.phase !== 'PROJECT_PHASE_TRAINING') return ['unknown', 'not training now'];
   const roundsLeft = summary.rounds - summary.roundsDone;
   if (!roundsLeft) return ['almost done', 'the last rounds are being checked'];
@@ -181,10 +184,12 @@ export async function projectOverview(id, state, entries, logged) {
       el('p', { class: 'byline' }, phaseBadge(summary), el('span', { class: 'id', title: id }, brief(id)),
         el('span', {}, 'owner ', person(summary.owner)), el('span', {}, 'created ', el('time', {}, time(summary.createdMillis)))),
       cards([['Rounds', progress(summary)], ['Time left', ...timeLeft(status, state, entries)], ...money(status, state, attempts)]),
+      state.bannedBy && el('p', { class: 'error' }, 'Jurors ruled that this project breaks the constitution, so its model is not offered. See ',
+        link(processId(state.bannedBy)), '.'),
       waiting(status),
       bountySection(summary, state.bountyLedger?.rounds.filter(({ round }) => !state.finality?.withdrawn.some(each => each.round === round)) ?? []),
-      builtIn && !state.terms.ownerData ? measured(id, state) : curves(attempts, state, resultRound),
-      await modelSection(id, state.models[resultRound - 1], builtIn, describeResult(status, state, attempts)),
+      builtIn && !state.terms.ownerData ? (isLocal() || state.bannedBy ? undefined : measured(id, state)) : curves(attempts, state, resultRound),
+      state.bannedBy ? undefined : await modelSection(id, state.models[resultRound - 1], builtIn, describeResult(status, state, attempts)),
       await modelReviews(id, state.terms.recipe.model, state.models),
     ],
   };

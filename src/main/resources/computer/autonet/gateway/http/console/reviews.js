@@ -18,7 +18,7 @@ const FRESH_MILLIS = 30_000;
 const SEARCH_MILLIS = 2_000;
 
 /** The model families that generate text. */
-const FAMILIES = ['llama', 'llama-grpo'];
+const FAMILIES = ['llama-dpo', 'llama', 'llama-grpo'];
 
 /** @typedef {{ project: string, until: number, reviews: Review[], complete: boolean, stopped: boolean }} Search */
 

@@ -2,13 +2,17 @@
 
 import { brief, hex, words } from './api.js';
 
+/** Shows the controls with which a text could reorder its neighbours. */
+const visible = child => typeof child === 'string'
+  ? child.replace(/[\u202a-\u202e\u2066-\u2069]/g, control => `\\u${control.charCodeAt(0).toString(16)}`) : child;
+
 export function el(name, attributes = {}, ...children) {
   const element = document.createElement(name);
   for (const [key, value] of Object.entries(attributes)) {
     if (key.startsWith('on')) element.addEventListener(key.slice(2), value);
     else if (value !== undefined && value !== false) element.setAttribute(key, value);
   }
-  element.append(...children.flat(Infinity).filter(child => child !== undefined && child !== null));
+  element.append(...children.flat(Infinity).filter(child => child !== undefined && child !== null).map(visible));
   return element;
 }
 

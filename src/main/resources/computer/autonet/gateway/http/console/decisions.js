@@ -1,0 +1,96 @@
+// @ts-check
+// Proposals and trials in plain words, with the forms of a member, a juror or a party.
+
+import { records } from './records.js';
+import { actionForm, quote, sentence } from './signing.js';
+import { el, facts, link, section } from './view.js';
+
+/** @typedef {import('./signing.js').Choice} Choice */
+/** @typedef {{ title: string, text: string, stage: string, project?: string, standing: string, choices: Choice[], comments: Choice[] }} View */
+/** @typedef {{ model: string, pending?: boolean, failure?: string, sentences?: { text: string, sources: string }[] }} Assistant */
+/**
+ * @typedef {View & { organisation: string, organisationName: string, author: string, review?: string, for?: string, against?: string,
+ *   leads?: string, ofAll: string, facts: string[], details: { alternative: number, detail: string }[], ranks: boolean,
+ *   continuous: boolean, assistant?: Assistant, alternatives: { number: number, text: string }[],
+ *   remarks: { number: number, author: string, answers: string, side: string, text: string }[] }} Proposal
+ * @typedef {View & { court: string, question: string, ruling: string,
+ *   exhibits: { party: string, role: string, text?: string, blob?: string, note?: string }[],
+ *   votes: { round: number, juror: string, model: string, vote: string }[] }} Trial
+ */
+
+const REFRESH_MILLIS = 3000;
+
+/** @param {string} address */
+const identity = address => el('a', { href: `#/identity/${address}`, class: 'id', title: address }, address.slice(0, 8));
+
+/** @param {string} stage */
+const readable = stage => stage.replace(/(\d{4}-\d\d-\d\d)T(\d\d:\d\d)[\d:.]*Z/, '$1 $2 UTC');
+
+/** @type {(label: string, maxlength: number) => HTMLElement} */
+const textField = (label, maxlength) => el('label', {}, label, el('textarea', { name: 'text', rows: 3, required: '', maxlength }));
+
+/** @type {(id: string, view: View, first?: HTMLElement) => HTMLElement | undefined} */
+const decision = (id, { standing, choices }, first) => standing || choices.length
+  ? section('Your decision', el('p', {}, standing), first, actionForm(id, choices)) : undefined;
+
+/** @type {(id: string, view: Proposal) => HTMLElement | undefined} */
+const rankingForm = (id, { alternatives }) => actionForm(id, [{ action: '', label: 'Vote' }], el('div', { class: 'fields' },
+  alternatives.map((_, at) => el('label', {}, `Choice ${at + 1}`, el('select', { name: 'rank', required: at === 0 && '' },
+    el('option', { value: '' }), alternatives.map(({ number, text }) => el('option', { value: number }, `${number}: ${text}`)),
+    el('option', { value: 0 }, 'none of them'))))));
+
+/** @param {Assistant} assistant */
+function summary({ model, pending, failure, sentences = [] }) {
+  const note = sentences.length ? `Written by ${model}, which can be wrong or misled. Check the sources.` : `${model} wrote nothing that its sources support.`;
+  return section("The assistant's summary",
+    sentences.length ? el('ul', {}, sentences.map(({ text, sources }) => el('li', {}, text, el('span', { class: 'soft' }, ` (${sources})`)))) : undefined,
+    el('p', { class: failure ? 'error' : 'soft' }, failure ?? (pending ? `${model} is writing…` : note)));
+}
+
+/** @type {(id: string, view: Proposal) => import('./widgets.js').Page} */
+export function proposalPage(id, view) {
+  const isPoll = view.alternatives.length > 1;
+  return {
+    title: view.title,
+    // Continuous approvals are in the organisation's log, which the page does not follow.
+    refreshMillis: view.assistant?.pending || view.continuous ? REFRESH_MILLIS : undefined,
+    body: [
+      facts([['organisation', [el('bdi', {}, view.organisationName), ' ', link(view.organisation)]], ['author', identity(view.author)],
+        ['stage', readable(view.stage)], ['review', view.review], ['project', view.project && link(view.project)],
+        ['leading', isPoll ? view.leads : undefined],
+        ['votes', view.for === undefined ? undefined : `${view.for} for and ${view.against} against, of ${view.ofAll}`]]),
+      section('What it does',
+        el('ol', {}, view.facts.map(fact => el('li', {}, fact.startsWith('Its author says: ') ? ['Its author says:', quote(view.text)] : fact))),
+        view.details.length ? [el('h3', {}, 'Details'), el('ul', {}, view.details.map(({ alternative, detail }) =>
+          el('li', {}, isPoll ? `Alternative ${alternative}: ` : '', sentence(detail))))] : undefined),
+      view.assistant && summary(view.assistant),
+      decision(id, view, view.ranks ? rankingForm(id, view) : undefined),
+      section('Discussion',
+        el('div', {}, view.remarks.length ? view.remarks.map(({ number, author, answers, side, text }) => [
+          el('p', { class: 'speaker' }, `Comment ${number} by `, identity(author), side && `, ${side}`, answers && `, in reply to ${answers}`), quote(text)])
+          : el('p', {}, 'No comments.')),
+        actionForm(id, view.comments, textField('Your comment', 4000))),
+    ],
+  };
+}
+
+/** @type {(id: string, view: Trial) => import('./widgets.js').Page} */
+export function trialPage(id, view) {
+  return {
+    title: view.title,
+    body: [
+      facts([['court', link(view.court)], ['project', view.project && link(view.project)], ['stage', readable(view.stage)], ['ruling', view.ruling]]),
+      view.question === view.title ? undefined : section('The question', quote(view.question)),
+      view.text ? section('The case', quote(view.text)) : undefined,
+      section('Statements',
+        el('div', {}, view.exhibits.length ? view.exhibits.map(({ party, role, text, blob, note }) => [
+          el('p', { class: 'speaker' }, `The ${role} `, identity(party)), text && quote(text), note && el('p', {}, note),
+          blob && el('p', {}, el('a', { href: `/v1/blobs/${blob}`, download: `exhibit-${blob.slice(0, 8)}` }, 'Save the attached file'))])
+          : el('p', {}, 'No statements.')),
+        actionForm(id, view.comments, textField('Your statement', 10_000))),
+      decision(id, view),
+      section('Jurors', records('Jurors', ['juror', '#panel', 'language model', 'vote'],
+        view.votes.map(({ round, juror, model, vote }) => [identity(juror), String(round), model, vote || 'not cast']))),
+    ],
+  };
+}

@@ -1,0 +1,90 @@
+// @ts-check
+// The first script of `autonet console`. It adds the user's own pages and actions to those of a node, and then starts the shell.
+
+import { time } from './api.js';
+import { proposalPage, trialPage } from './decisions.js';
+import { ownedProjects } from './owner.js';
+import { pages } from './pages.js';
+import { LIST_REFRESH_MILLIS } from './projects.js';
+import { records } from './records.js';
+import { UNVERIFIED, actionForm, call, redeem } from './signing.js';
+import { el, link, part } from './view.js';
+
+/** @typedef {import('./widgets.js').Page} Page */
+/** @typedef {{ name: string, address: string, gateway: string, verified: boolean }} Session */
+
+const LINK = /^#\/open\/([0-9a-f]+)$/;
+
+const publicPage = pages.process;
+const warning = el('p', { class: 'notice' }, UNVERIFIED);
+
+/** Says on every page who signs, and whether reads are verified. */
+async function showSession() {
+  /** @type {Session} */
+  const session = await call('Session');
+  if (session.verified) warning.remove();
+  else document.querySelector('header')?.after(warning);
+  document.querySelector('footer')?.replaceChildren(el('p', {}, `Signs as ${session.name}, after you confirm.`,
+    session.verified ? ` States and logs from ${session.gateway} are verified.` : ''));
+  return session;
+}
+
+/** @returns {Promise<Page>} */
+async function waiting() {
+  const { address } = await showSession();
+  /** @type {[{ items: { process: string, title: string, task: string, source: string, dueMillis: number }[] }, HTMLElement | undefined]} */
+  const [{ items }, projects] = await Promise.all([call('Waiting'),
+    ownedProjects(address, 1, 'Your projects').catch(failure => el('p', { class: 'error' }, `Your projects cannot be listed. ${failure.message}`))]);
+  return {
+    title: 'Waiting for you',
+    refreshMillis: LIST_REFRESH_MILLIS,
+    body: [
+      items.length ? records('Open decisions', ['subject', 'your part', 'from', 'until (UTC)'], items.map(({ process, title, task, source, dueMillis }) => [
+        el('a', { href: `#/process/${process}`, class: 'named' }, el('bdi', {}, title)), task, link(source), el('time', {}, time(dueMillis).slice(0, 16))]))
+        : el('p', {}, 'Nothing is waiting for you.'),
+      projects,
+    ],
+  };
+}
+
+/**
+ * @param {string} id
+ * @returns {Promise<Page>}
+ */
+async function personalPage(id) {
+  const [kind] = id.split(':');
+  await showSession();
+  const page = await publicPage(id);
+  if (!page.entries && ['project', 'proposal', 'trial'].includes(kind)) {
+    return { ...page, body: [el('p', {}, 'No checkpoint covers it yet. The page appears with the next one.')] };
+  }
+  if (kind === 'project') {
+    const { choices } = await call('View', { process: id });
+    const [byline, figures, ...rest] = page.body.flat();
+    return { ...page, body: [byline, figures, actionForm(id, choices), rest] };
+  }
+  if (kind !== 'proposal' && kind !== 'trial') return page;
+  const own = (kind === 'proposal' ? proposalPage : trialPage)(id, await call('View', { process: id }));
+  const raw = part('Show the log and the raw state', () => page.body.filter(Boolean));
+  return { ...page, ...own, body: [el('div', { class: 'reading' }, own.body), el('div', { class: 'raw' }, raw)] };
+}
+
+async function start() {
+  const [, token] = LINK.exec(location.hash) ?? [];
+  if (token || !location.hash) history.replaceState(null, '', '#/waiting');
+  // The browser that has used the link may open it again.
+  if (token) await redeem(token).catch(refusal => call('Session').catch(() => { throw refusal; }));
+  const { address } = await showSession();
+  document.querySelector('nav')?.prepend(el('a', { href: '#/waiting' }, 'Waiting for you'), el('a', { href: '#/earnings' }, 'Your earnings'));
+  document.querySelector('.home')?.setAttribute('href', '#/waiting');
+  const earnings = async () => ({ ...await pages.identity(address), title: 'Your earnings' });
+  Object.assign(pages, { waiting, earnings, process: personalPage });
+  await import('./console.js');
+}
+
+// A link that is pasted into an open tab changes only the fragment.
+window.addEventListener('hashchange', () => LINK.test(location.hash) && location.reload());
+start().catch(failure => {
+  document.querySelectorAll('nav, #search, footer').forEach(element => element.remove());
+  document.querySelector('main')?.replaceChildren(el('h1', {}, 'The console is locked'), el('p', { class: 'error', role: 'alert' }, failure.message));
+});

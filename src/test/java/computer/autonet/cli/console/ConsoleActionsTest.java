@@ -1,0 +1,267 @@
+package computer.autonet.cli.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.cli.AtAShell;
+import computer.autonet.cli.Shell;
+import computer.autonet.cli.governance.ProposalAssistant;
+import computer.autonet.cli.pipe.StandardContext;
+import computer.autonet.client.NodeGateway;
+import computer.autonet.gateway.http.Browser;
+import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.dao.DaoState;
+import computer.autonet.service.console.ConsoleServer;
+import computer.autonet.support.JsonMappers;
+import computer.autonet.terminal.Session;
+import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.ReportedProjects;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.pekko.stream.SystemMaterializer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/** Bob's console, beside a terminal on the same network. */
+class ConsoleActionsTest extends AtAShell {
+    private Session session;
+    private ConsoleActions console;
+
+    @BeforeEach
+    void connect() {
+        session = new Session(
+                new NodeGateway(
+                        shell.network, SystemMaterializer.get(shell.system).materializer()),
+                Shell.NOWHERE,
+                Duration.ofMinutes(1),
+                List.of(),
+                () -> {});
+        use("bob", Optional.empty());
+    }
+
+    private void use(String name, Optional<ProposalAssistant> assistant) {
+        console = new ConsoleActions(() -> session, name, key(name), assistant);
+    }
+
+    private static SigningKey key(String name) {
+        return Ed25519Key.ofSeed(Hash.digest(name).toArray());
+    }
+
+    private JsonNode call(String name, Map<String, String> fields) {
+        return new Shell.Ran(
+                        0,
+                        console.answer(name, JsonMappers.JSON.valueToTree(fields))
+                                .json(),
+                        "")
+                .json();
+    }
+
+    private JsonNode prepare(String process, String action) {
+        return call("Prepare", Map.of("process", process, "action", action, "text", "I object"));
+    }
+
+    private void sign(String process, String action) {
+        console.answer("Confirm", prepare(process, action));
+    }
+
+    private JsonNode view(String process) {
+        return call("View", Map.of("process", process));
+    }
+
+    private List<String> waiting() {
+        return call("Waiting", Map.of()).findValuesAsText("task");
+    }
+
+    private String create(String kind, String line, String... more) {
+        return ok(Stream.concat(Stream.of((kind + " create --as alice --json " + line).split(" ", -1)), Stream.of(more))
+                        .toArray(String[]::new))
+                .json()
+                .get(kind)
+                .asText();
+    }
+
+    private String council() {
+        return create("dao", "--name two --charter council --member alice --member bob");
+    }
+
+    @Test
+    void http32OnlyAConfirmationSignsAndOnlyWhatWasShownOnce() {
+        String dao =
+                create("dao", "--name two --charter circle --set signatures=2 --member alice --member bob --fund 50");
+        assertThat(waiting()).isEmpty();
+        String proposal = create("proposal", dao + " --title Rent --pay alice=20 --text Harmless");
+        assertThat(waiting()).containsExactly("Approve or decline");
+        long entries = shell.network.entries();
+
+        JsonNode shown = prepare(proposal, "approve");
+        prepare(proposal, "decline");
+        assertThat(shown.get("facts").toString())
+                .contains("20 ATN", shell.identity("alice").toString())
+                .doesNotContain("Harmless");
+        assertThatThrownBy(() -> call("Confirm", Map.of("process", proposal, "action", "approve")))
+                .hasMessageStartingWith("CONFIRMATION_EXPIRED");
+        assertThatThrownBy(() -> prepare(proposal, "2")).hasMessageStartingWith("ACTION_UNAVAILABLE");
+        assertThat(shell.network.entries()).isEqualTo(entries);
+
+        call("Confirm", Map.of("id", shown.get("id").asText(), "action", "decline"));
+        assertThat(view(proposal).get("standing").asText()).isEqualTo("Your vote: yes.");
+        assertThat(waiting()).isEmpty();
+        assertThatThrownBy(() -> console.answer("Confirm", shown)).hasMessageStartingWith("CONFIRMATION_EXPIRED");
+
+        use("stranger", Optional.empty());
+        assertThat(waiting()).isEmpty();
+        assertThat(view(proposal).findValues("action")).isEmpty();
+        use("alice", Optional.empty());
+        sign(proposal, "decline");
+        assertThat(view(proposal).get("stage").asText()).startsWith("rejected");
+    }
+
+    @Test
+    @Tag("faults")
+    void aMemberCommentsAndVotesAlthoughTheAssistantFails() {
+        use("bob", assistant((instruction, material) -> {
+            throw new IllegalStateException("no answer");
+        }));
+        String proposal = create("proposal", council() + " --title Logo");
+        Patience.await(
+                "the assistant's failure",
+                10,
+                () -> view(proposal).at("/assistant/failure").asText().equals("no answer"));
+        assertThat(waiting()).containsExactly("Read and discuss");
+        sign(proposal, "NEITHER");
+        shell.network.tickNext();
+        assertThat(waiting()).containsExactly("Vote");
+        sign(proposal, "no");
+
+        assertThat(ok("proposal", "show", proposal).out()).contains("I object").containsPattern("against +1");
+    }
+
+    @Test
+    @Tag("faults")
+    void aContinuousApprovalKeepsTheMembersOthers() {
+        String dao = create("dao", "--name rules --charter nomic");
+        ok("dao", "join", dao, "250", "--as", "alice");
+        ok("dao", "join", dao, "25", "--as", "bob");
+        String proposal = create("proposal", dao + " --title Seats");
+        ok("dao", "approve", dao, "0", "--as", "bob");
+        assertThat(waiting()).hasSize(1);
+
+        sign(proposal, "approve");
+        assertThat(approvals(dao)).containsExactly(0L, 1L);
+        assertThat(waiting()).isEmpty();
+        sign(proposal, "withdraw");
+        assertThat(approvals(dao)).containsExactly(0L);
+    }
+
+    private List<Long> approvals(String dao) {
+        return Tables.at(
+                        ((DaoState.Founded) shell.network.state(ProcessId.parse(dao)))
+                                .standing()
+                                .slates(),
+                        shell.identity("bob"))
+                .numbers();
+    }
+
+    @Test
+    @Tag("faults")
+    void anOwnerAnswersAReportAndJurorsRevealOnlyAfterAllHaveVoted() throws IOException {
+        shell.close();
+        shell = new Shell(Files.createDirectory(temp.resolve("guarded")), List.of("carol", "dave"));
+        connect();
+        String project = project();
+        assertThatThrownBy(() -> prepare(project, "cancel")).hasMessageStartingWith("ACTION_UNAVAILABLE");
+        ProcessId id = ReportedProjects.file(session.client(), key("bob"), ProcessId.parse(project));
+        String trial = id.toString();
+        use("alice", Optional.empty());
+        assertThat(waiting()).containsExactly("Answer a report on your project");
+        sign(trial, "state");
+        assertThat(waiting()).isEmpty();
+        assertThat(view(trial).findValuesAsText("role")).containsExactly("reporter", "owner");
+        until("seal their votes", "jury", "show", trial);
+
+        use("carol", Optional.empty());
+        ConsoleActions carols = console;
+        assertThat(waiting()).containsExactly("Rule as a juror");
+        sign(trial, "2");
+        carols.followUp(failure -> {
+            throw failure;
+        });
+        assertThatThrownBy(() -> prepare(trial, "reveal")).hasMessageStartingWith("ACTION_UNAVAILABLE");
+        use("dave", Optional.empty());
+        sign(trial, "2");
+        carols.followUp(failure -> {
+            throw failure;
+        });
+        assertThat(view(trial).findValuesAsText("vote")).containsExactlyInAnyOrder("no", "sealed");
+
+        // Dave restarts his console.
+        use("dave", Optional.empty());
+        assertThat(waiting()).containsExactly("Reveal your vote");
+        sign(trial, "reveal");
+        assertThat(session.project(ProcessId.parse(project)).bannedBy()).contains(id);
+    }
+
+    @Test
+    @Tag("faults")
+    void privateEvidenceIsDecryptedOnlyForItsReaders() {
+        String court = create("court", "--name fair");
+        ok("key", "register", "--as", "bob", "--use", "encryption");
+        ok("jury", "open", court, "--as", "alice", "--work-by", "bob", "--private");
+        String trial = ok("court", "show", court, "--json")
+                .json()
+                .at("/trials/0/trial")
+                .asText();
+        ok("jury", "evidence", trial, "A secret", "--as", "alice");
+
+        assertThat(view(trial).at("/exhibits/0/text").asText()).isEqualTo("A secret");
+        assertThatThrownBy(() -> prepare(trial, "state"))
+                .as("a statement would be public")
+                .hasMessageStartingWith("ACTION_UNAVAILABLE");
+        use("stranger", Optional.empty());
+        assertThat(view(trial).toString()).contains("not been disclosed").doesNotContain("A secret");
+    }
+
+    private static Optional<ProposalAssistant> assistant(computer.autonet.port.llm.Writer writer) {
+        var command = new ConsoleCommand(StandardContext.create());
+        new CommandLine(command).parseArgs("--endpoint", "http://unused.invalid/v1", "--model", "small");
+        return Optional.ofNullable(command.writer)
+                .map(options -> new ProposalAssistant(options, (endpoint, model, token, patience) -> writer));
+    }
+
+    @Test
+    @Tag("faults")
+    void http30InABrowserTextStaysTextAndAnotherOriginGetsNothingSigned() throws IOException {
+        Browser.assumeInstalled();
+        use(
+                "bob",
+                assistant((instruction, material) ->
+                        material.contains("calmer") ? "Green is calmer [1]" : "Members choose red [2]"));
+        String proposal = create(
+                "proposal",
+                council() + " --choice red --choice green",
+                "--title=<img src=x> Colour",
+                "--text=<script>alert(1)</script> " + Character.toString(0x202e) + "\n" + "long".repeat(40));
+        shell.network.tickNext();
+        long entries = shell.network.entries();
+
+        try (var server = new ConsoleServer(0, () -> session, console::answer)) {
+            assertThat(Browser.run(
+                            "/console-local.mjs", () -> {}, Browser.screenshots("decide"), "poll", server.link()))
+                    .isEqualTo("passed\n");
+        }
+        assertThat(shell.network.entries()).as("one comment and one vote").isEqualTo(entries + 2);
+        assertThat(view(proposal).findValuesAsText("vote")).containsExactly("2 > 1");
+    }
+}
