@@ -3,6 +3,7 @@ package computer.autonet.service.serve;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.BannedModels;
 import computer.autonet.client.BlobCipher;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.ProjectCiphers;
@@ -68,7 +69,9 @@ public final class RemoteModel {
     /** The model of a round; 0 is the project's result. Refuses a confidential project, whose models nobody else can run. */
     public static RemoteModel find(Session session, String project, int round) {
         ProcessId id = session.process(Kind.PROJECT, project);
-        if (RoundPolicies.access(session.at(Freshness.FIXED).project(id)).isConfidential()) {
+        var state = session.at(Freshness.RECENT).project(id);
+        BannedModels.requireAllowed(state);
+        if (RoundPolicies.access(state).isConfidential()) {
             throw ProjectCiphers.notServed();
         }
         return new RemoteModel(session, published(session, id, round));
