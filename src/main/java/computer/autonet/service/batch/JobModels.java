@@ -3,7 +3,9 @@ package computer.autonet.service.batch;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.market.MarketClient;
+import computer.autonet.client.market.MarketMembers;
 import computer.autonet.codec.Ids;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.ml.inference.BaseFunctions;
@@ -17,9 +19,11 @@ import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelPredictor;
 import computer.autonet.port.training.Quantization;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
@@ -99,22 +103,41 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
             return described(terms.function().get().description(), Quantization.NONE);
         }
         int round = wanted == 0 ? market.servedRound(purchase.order().providers()) : wanted;
-        RemoteModel remote = RemoteModel.find(session(), terms.project().toString(), round);
-        ModelDefinition definition = RemoteModel.definition(remote.model());
+        ProjectState.Founded project = session().at(Freshness.FIXED).project(terms.project());
+        MarketMembers.requireSame(terms, project);
+        if (purchase.order().check().orElse(0) > 0) {
+            requireReader(terms);
+        }
+        Optional<SigningKey> buyer = Optional.of(purchase.order().payer().key());
+        var published = RemoteModel.published(session(), terms.project(), round);
+        ModelDefinition definition = RemoteModel.definition(published);
         return new JobModel(
                 definition,
-                Ids.hash(remote.model().getId()),
+                Ids.hash(published.getId()),
                 round,
                 Optional.empty(),
                 true,
                 terms.blobPayloads(),
-                () -> remote.preprocessing((ModelManifest) definition),
+                () -> {
+                    requireReader(terms);
+                    return new RemoteModel(session(), published, MarketMembers.cipher(market, project, buyer))
+                            .preprocessing((ModelManifest) definition);
+                },
                 () -> {
                     if (purchase.order().check().isEmpty()) {
                         JobModel.requireHeap(definition);
                     }
-                    return PublishedModels.download(this::load, market.client(), market.project(), round);
+                    return PublishedModels.download(this::load, market, round, buyer);
                 });
+    }
+
+    private void requireReader(MarketTerms terms) {
+        if (!terms.admits(purchase.order().payer().key().identity())) {
+            throw CliException.users(
+                    "MODEL_CONFIDENTIAL",
+                    "--input and --check need the model's files, which only the project's members can read",
+                    "send --request FILE or --prompt TEXT without --check; market challenge has members recompute an answer");
+        }
     }
 
     private MarketModel load(ModelDefinition definition, Parameters parameters, BlobSource blobs) {
