@@ -229,6 +229,11 @@ public final class TrainOptions {
         return with(TrainOption.EPOCHS, value);
     }
 
+    /** For preference pairs: DPO's beta, above 0 and at most 1. */
+    public TrainOptions beta(double value) {
+        return with(TrainOption.BETA, value);
+    }
+
     /** The first round's learning rate. */
     public TrainOptions learningRate(double value) {
         return with(TrainOption.LEARNING_RATE, value);

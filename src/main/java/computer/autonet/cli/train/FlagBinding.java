@@ -81,6 +81,7 @@ final class FlagBinding {
         set("--name", recipe.name, TrainOptions::name);
         set("--rounds", recipe.rounds, TrainOptions::rounds);
         set("--epochs", recipe.epochs, TrainOptions::epochs);
+        set("--beta", recipe.beta, TrainOptions::beta);
         set("--learning-rate", recipe.learningRate, TrainOptions::learningRate);
         set("--samples", recipe.samples, TrainOptions::samples);
         set("--search", recipe.trials, TrainOptions::search);

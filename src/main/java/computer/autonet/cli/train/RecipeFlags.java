@@ -45,6 +45,14 @@ final class RecipeFlags {
     Integer epochs;
 
     @Option(
+            names = "--beta",
+            paramLabel = "BETA",
+            description =
+                    "With preference pairs: DPO's beta, up to 1. A higher one keeps the model closer to its start. Default: 0.1.")
+    @Nullable
+    Double beta;
+
+    @Option(
             names = "--learning-rate",
             paramLabel = "RATE",
             description =

@@ -39,6 +39,7 @@ record OptionRules(TrainSettings settings) {
             TrainOption.WEIGHT,
             TrainOption.PROBE,
             TrainOption.TRAIN,
+            TrainOption.BETA,
             TrainOption.TASK,
             TrainOption.SPLIT_BY,
             TrainOption.SPLIT_TIME,
@@ -203,6 +204,11 @@ record OptionRules(TrainSettings settings) {
                     "FLAG_INVALID",
                     "--epochs sets the rounds and steps of one training",
                     "leave out either --epochs, or --rounds, --steps and --search");
+        }
+        double beta = settings.find(TrainOption.BETA).orElse(1.0);
+        if (!((float) beta > 0 && beta <= 1)) {
+            throw new UserError(
+                    "FLAG_INVALID", "--beta " + beta + " is out of range", "give more than 0 and at most 1");
         }
         requireRange(TrainOption.STEPS, 1, Recipe.MAX_STEPS);
         requireRange(TrainOption.BATCH, 1, Recipe.MAX_BATCH);

@@ -64,6 +64,7 @@ public record TrainOption<T>(
     public static final TrainOption<String> NAME = term("--name", null);
     public static final TrainOption<Integer> ROUNDS = term("--rounds", null);
     public static final TrainOption<Integer> EPOCHS = term("--epochs", null);
+    public static final TrainOption<Double> BETA = term("--beta", null);
     public static final TrainOption<Double> LEARNING_RATE = term("--learning-rate", null);
     public static final TrainOption<Integer> SAMPLES = term("--samples", null);
     public static final TrainOption<Integer> SEARCH = term("--search", 1);
