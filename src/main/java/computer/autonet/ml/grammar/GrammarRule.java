@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import computer.autonet.port.language.OutputGrammar;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -105,6 +107,26 @@ public abstract sealed class GrammarRule {
             this.marker = marker.getBytes(UTF_8);
             this.then = then;
             this.otherwise = otherwise;
+        }
+    }
+
+    /** The texts that lead from a state of an automaton to an accepting one. Only {@link PatternCompiler} changes it, while it builds it. */
+    static final class State extends GrammarRule {
+        /** The character that leads to each next state. */
+        final Map<State, GrammarRule> edges = new LinkedHashMap<>();
+
+        final int maxLength;
+
+        /** The fewest characters to an accepting state; unbounded if none can be reached. */
+        int distance;
+
+        State(boolean accepting, int maxLength) {
+            this.distance = accepting ? 0 : UNBOUNDED;
+            this.maxLength = maxLength;
+        }
+
+        boolean canEndAfter(int characters) {
+            return distance != UNBOUNDED && distance <= maxLength - characters;
         }
     }
 

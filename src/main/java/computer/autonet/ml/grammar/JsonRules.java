@@ -6,9 +6,7 @@ import static computer.autonet.ml.grammar.GrammarRule.literal;
 import static computer.autonet.ml.grammar.GrammarRule.oneOf;
 import static computer.autonet.ml.grammar.GrammarRule.range;
 import static computer.autonet.ml.grammar.GrammarRule.sequence;
-import static computer.autonet.ml.grammar.NumberRules.DIGIT;
 
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** The rules of JSON (RFC 8259) on one line, with a space after each colon and comma. Fixed spacing cannot run on for ever. */
@@ -23,13 +21,6 @@ public final class JsonRules {
     private static final GrammarRule QUOTE = literal("\"");
     private static final GrammarRule HEX = range('0', '9', 'a', 'f', 'A', 'F');
     private static final GrammarRule CHARACTER = choice(unescaped(), escaped());
-
-    /** The strings of the formats that are supported. */
-    static final Map<String, GrammarRule> FORMATS = Map.of(
-            "date", quoted(date()),
-            "time", quoted(time()),
-            "date-time", quoted(sequence(date(), literal("T"), time())),
-            "uuid", quoted(sequence(hex(8), sequence(literal("-"), hex(4)).times(3, 3), literal("-"), hex(12))));
 
     static final GrammarRule ANY_VALUE = anyValue();
     public static final GrammarRule ANY_OBJECT = map(ANY_VALUE);
@@ -103,36 +94,6 @@ public final class JsonRules {
                         sequence(u, d, oneOf("89abAB"), hex(2), low)));
     }
 
-    /** The days of the years 1000 to 9999 (RFC 3339). */
-    private static GrammarRule date() {
-        GrammarRule multipleOfFour =
-                choice(sequence(oneOf("2468"), oneOf("048")), sequence(oneOf("13579"), oneOf("26")));
-        GrammarRule century = sequence(range('1', '9'), DIGIT);
-        GrammarRule leapYear = choice(
-                sequence(century, choice(words("04", "08"), multipleOfFour)), sequence(multipleOfFour, literal("00")));
-        GrammarRule day = choice(
-                sequence(words("-01-", "-03-", "-05-", "-07-", "-08-", "-10-", "-12-"), twoDigits(1, 31)),
-                sequence(words("-04-", "-06-", "-09-", "-11-"), twoDigits(1, 30)),
-                sequence(literal("-02-"), twoDigits(1, 28)));
-        return choice(sequence(century, DIGIT, DIGIT, day), sequence(leapYear, literal("-02-29")));
-    }
-
-    private static GrammarRule time() {
-        GrammarRule sixty = sequence(literal(":"), twoDigits(0, 59));
-        return sequence(
-                twoDigits(0, 23),
-                sixty,
-                sixty,
-                sequence(literal("."), DIGIT.times(1, 6)).optional(),
-                choice(literal("Z"), sequence(oneOf("+-"), twoDigits(0, 17), sixty)));
-    }
-
-    private static GrammarRule twoDigits(int min, int max) {
-        return choice(Stream.iterate(min, value -> value <= max, value -> value + 1)
-                .map(value -> literal((value < 10 ? "0" : "") + value))
-                .toList());
-    }
-
     private static GrammarRule hex(int digits) {
         return HEX.times(digits, digits);
     }
@@ -141,7 +102,7 @@ public final class JsonRules {
         return choice(Stream.of(words).map(GrammarRule::literal).toList());
     }
 
-    private static GrammarRule quoted(GrammarRule text) {
+    static GrammarRule quoted(GrammarRule text) {
         return sequence(QUOTE, text, QUOTE);
     }
 }

@@ -207,6 +207,8 @@ final class RuleAutomaton implements OutputGrammar.Automaton {
                 alternatives.options.forEach(option -> open.add(each.successor().after(option)));
             } else if (each.rule instanceof Unordered unordered) {
                 expandMembers(each, unordered, open);
+            } else if (each.rule instanceof GrammarRule.State reached) {
+                expandEdges(each, reached, open);
             } else if (each.rule instanceof Repetition repetition) {
                 if (each.position >= repetition.min) {
                     open.add(each.successor());
@@ -233,6 +235,19 @@ final class RuleAutomaton implements OutputGrammar.Automaton {
         rest.unwritten.stream().forEach(index -> {
             Continuation member = new Continuation(rest, index + 1, from.successor()).after(rest.members.get(index));
             open.add(first ? member : member.after(rest.separator));
+        });
+    }
+
+    /** The position counts the characters so far, if their number is limited. */
+    private static void expandEdges(Continuation from, GrammarRule.State state, Deque<Continuation> open) {
+        if (state.distance == 0) {
+            open.add(from.successor());
+        }
+        int length = state.maxLength == GrammarRule.UNBOUNDED ? 0 : from.position + 1;
+        state.edges.forEach((target, character) -> {
+            if (target.canEndAfter(length)) {
+                open.add(new Continuation(target, length, from.successor()).after(character));
+            }
         });
     }
 }

@@ -61,7 +61,7 @@ public final class SchemaCompiler {
     private static final Map<String, List<String>> TYPE_KEYWORDS = Map.of(
             "object", List.of("properties", "required", "additionalProperties"),
             "array", List.of("items", "prefixItems", "minItems", "maxItems"),
-            "string", List.of("minLength", "maxLength", "format"),
+            "string", List.of("minLength", "maxLength", "format", "pattern"),
             "number", NumberRules.BOUNDS,
             "integer", NumberRules.BOUNDS,
             "boolean", List.of(),
@@ -96,6 +96,7 @@ public final class SchemaCompiler {
     }
 
     private final Set<JsonNode> referenced = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final PatternCompiler patterns = new PatternCompiler();
     private final boolean lenient;
     private int parts;
     private long characters;
@@ -215,7 +216,10 @@ public final class SchemaCompiler {
                 : choice(types.stream().map(type -> typed(at, type)).toList());
     }
 
-    private static boolean isSupported(String keyword) {
+    private boolean isSupported(String keyword) {
+        if (keyword.equals("pattern")) {
+            return !lenient;
+        }
         return keyword.equals("type")
                 || COMBINATORS.contains(keyword)
                 || TYPE_KEYWORDS.values().stream().anyMatch(of -> of.contains(keyword));
@@ -245,8 +249,8 @@ public final class SchemaCompiler {
         Set<String> types = new LinkedHashSet<>();
         if (stated.isMissingNode()) {
             Stream.of("object", "array", "string", "number")
-                    .filter(type ->
-                            TYPE_KEYWORDS.getOrDefault(type, List.of()).stream().anyMatch(at.schema::has))
+                    .filter(type -> TYPE_KEYWORDS.getOrDefault(type, List.of()).stream()
+                            .anyMatch(keyword -> at.schema.has(keyword) && isSupported(keyword)))
                     .forEach(types::add);
         } else {
             (stated.isArray() ? list(at, "type") : List.of(stated)).forEach(type -> types.add(type.asText()));
@@ -425,18 +429,35 @@ public final class SchemaCompiler {
         return JsonRules.array(item.separated(JsonRules.COMMA, min, max));
     }
 
-    private static GrammarRule string(Place at) {
+    private GrammarRule string(Place at) {
         int min = count(at, "minLength", 0);
         int max = count(at, "maxLength", UNBOUNDED);
         at.require(min <= max, "minLength", "at most 'maxLength'");
+        Optional<String> format = StringFormats.pattern(at.schema.path("format").asText());
+        if (at.schema.has("pattern") && !lenient) {
+            at.require(at.schema.get("pattern").isTextual(), "pattern", "a string");
+            String pattern = at.schema.get("pattern").asText();
+            spend(at, "pattern", 0, pattern.length());
+            // Clients validate by the pattern, and name formats of their own beside it.
+            return format.flatMap(known -> matching(at, List.of(pattern, known), min, max))
+                    .or(() -> matching(at, List.of(pattern), min, max))
+                    .orElseThrow(() -> at.refusal("pattern", "matches no string of an allowed length"));
+        }
         if (!at.schema.has("format")) {
             return JsonRules.string(min, max);
         }
-        GrammarRule format = JsonRules.FORMATS.get(at.schema.get("format").asText());
-        if (format == null || min > 0 || max != UNBOUNDED) {
-            throw at.refusal("format", "is supported only as date, time, date-time or uuid, without a length");
+        return format.filter(known -> min == 0 && max == UNBOUNDED)
+                .flatMap(known -> matching(at, List.of(known), min, max))
+                .orElseThrow(() ->
+                        at.refusal("format", "is supported only as date, time, date-time or uuid, without a length"));
+    }
+
+    private Optional<GrammarRule> matching(Place at, List<String> all, int minLength, int maxLength) {
+        try {
+            return patterns.string(all, minLength, maxLength);
+        } catch (PatternException e) {
+            throw at.refusal(at.schema.has("pattern") ? "pattern" : "format", String.valueOf(e.getMessage()));
         }
-        return format;
     }
 
     private GrammarRule number(Place at, boolean integer) {

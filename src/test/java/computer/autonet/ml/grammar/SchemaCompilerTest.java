@@ -131,7 +131,7 @@ class SchemaCompilerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {'properties':{'a':{'type':'string','pattern':'x'}}}   | 'pattern' at #/properties/a is not supported
+            {'properties':{'a':{'type':'string','pattern':1}}}     | 'pattern' at #/properties/a must be a string
             {'type':'string','format':'email'}                     | 'format' at #
             {'type':'array','uniqueItems':true}                    | 'uniqueItems'
             {'type':'text'}                                        | 'type'

@@ -146,7 +146,7 @@ class ServeCommandTest {
                 .hasSizeGreaterThan(2)
                 .allMatch(text -> text.matches("[{]\"k\": (1|10|\"é\"), \"b\": (true|false)}"));
         assertThat(answer.findValuesAsText("finish_reason")).containsOnly("stop");
-        assertThat(error(server.post("/completions", request.replace("'type':'boolean'", "'pattern':'a'"))))
+        assertThat(error(server.post("/completions", request.replace("'type':'boolean'", "'not':{}"))))
                 .isEqualTo("400 unsupported_parameter response_format");
     }
 
