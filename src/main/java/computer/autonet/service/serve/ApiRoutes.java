@@ -42,6 +42,10 @@ final class ApiRoutes {
     /** Room for about 250,000 streamed tokens, or the largest echo. */
     private static final long MAX_UNREAD_BYTES = 64 << 20;
 
+    /** Room for about a thousand conversations that fill a context of 8,192 tokens. */
+    private static final long MAX_STORED_BYTES = 32 << 20;
+
+    private final ResponseStore responses = new ResponseStore(MAX_STORED_BYTES);
     private final EventBuffers unread = new EventBuffers(MAX_UNREAD_BYTES);
     private final List<ServedModel> models;
     private final ApiAccess access;
@@ -114,7 +118,7 @@ final class ApiRoutes {
         switch (path) {
             case PREDICT -> predictions(model, responder).answerJson(fields);
             case EMBEDDINGS -> EmbeddingEndpoint.answer(model, fields, responder);
-            case RESPONSES -> ResponsesEndpoint.answer(model, fields, responder);
+            case RESPONSES -> ResponsesEndpoint.answer(model, fields, responses, responder);
             default -> CompletionEndpoint.answer(model, path.equals(CHAT), fields, responder);
         }
     }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import computer.autonet.gateway.Problem;
 import computer.autonet.gateway.http.JsonBody;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,16 @@ final class RequestFields {
                     "request_too_large",
                     null,
                     "the body has more than " + MAX_JSON_TOKENS + " JSON tokens; send a smaller batch");
+        }
+    }
+
+    /** JSON that the server has kept from earlier requests, under the limit of a new one. */
+    static JsonNode reread(byte[] stored) {
+        try {
+            return JSON.readTree(stored);
+        } catch (IOException e) {
+            throw ApiError.contextExceeded(
+                    "input", "the earlier items have more than " + MAX_JSON_TOKENS + " JSON tokens; send fewer");
         }
     }
 

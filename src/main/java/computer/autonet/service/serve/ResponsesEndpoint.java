@@ -1,18 +1,20 @@
 package computer.autonet.service.serve;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.port.language.GenerationException;
 import java.time.Instant;
 import java.util.List;
 
-/** Answers one request to {@code /v1/responses}, and stores nothing. */
+/** Answers one request to {@code /v1/responses}. */
 final class ResponsesEndpoint {
     private static final List<String> ECHOED = List.of(
             "instructions",
             "max_output_tokens",
             "metadata",
             "parallel_tool_calls",
+            "previous_response_id",
             "reasoning",
             "text",
             "tool_choice",
@@ -35,7 +37,7 @@ final class ResponsesEndpoint {
                 .put("status", "in_progress")
                 .putNull("error")
                 .putNull("incomplete_details")
-                .put("store", false)
+                .put("store", fields.optional("store").map(JsonNode::asBoolean).orElse(true))
                 .put("temperature", request.settings().temperature())
                 .put("top_p", request.settings().topP())
                 .put("parallel_tool_calls", true)
@@ -45,12 +47,13 @@ final class ResponsesEndpoint {
         ECHOED.forEach(name -> fields.optional(name).ifPresent(value -> response.set(name, value)));
     }
 
-    static void answer(ServedModel model, RequestFields fields, ApiResponder responder) {
+    static void answer(ServedModel model, RequestFields fields, ResponseStore store, ApiResponder responder) {
         CompletionModel generator = model.require(model.generator());
-        RequestFields chat = ResponsesRequest.asChat(fields);
+        ResponsesInput.Items input = store.resolve(fields);
+        RequestFields chat = ResponsesRequest.asChat(fields, input);
         try {
             var request = CompletionRequest.chat(chat, generator, model.ignoresOptionalTools());
-            new ResponsesEndpoint(model.name(), fields, request, responder).run();
+            new ResponsesEndpoint(model.name(), fields, request, responder).run(store, input);
         } catch (GenerationException e) {
             throw ApiError.generation("input", e);
         } catch (ApiError e) {
@@ -58,7 +61,7 @@ final class ResponsesEndpoint {
         }
     }
 
-    private void run() {
+    private void run(ResponseStore store, ResponsesInput.Items input) {
         ReplyParser parser = request.newParser();
         var output = new ResponsesOutput((type, event) -> {
             announce();
@@ -80,6 +83,9 @@ final class ResponsesEndpoint {
             response.putObject("incomplete_details").put("reason", "max_output_tokens");
         }
         addUsage(result, parser);
+        if (response.path("store").asBoolean()) {
+            store.add(response.path("id").asText(), input.all(), response.withArrayProperty("output"));
+        }
         if (request.stream()) {
             sendResponse(status);
             responder.endEvents();

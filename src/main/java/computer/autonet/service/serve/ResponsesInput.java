@@ -12,25 +12,23 @@ import java.util.stream.Stream;
 
 /** Turns the instructions and input items of the Responses API into chat messages. */
 final class ResponsesInput {
-    static final String STATELESS = "this server stores no responses, so send all earlier items in 'input'";
+    /** A conversation, whose first {@code earlier} items come from the previous response. */
+    record Items(List<JsonNode> all, int earlier) {}
 
     private final ArrayNode messages = JsonNodeFactory.instance.arrayNode();
     private final Set<String> callIds = new HashSet<>();
 
     private ResponsesInput() {}
 
-    static ArrayNode messages(RequestFields fields) {
+    static ArrayNode messages(RequestFields fields, Items items) {
         var input = new ResponsesInput();
         fields.text("instructions")
                 .filter(text -> !text.isEmpty())
                 .ifPresent(text -> input.newMessage("system").put("content", text));
-        if (fields.required("input").isTextual()) {
-            input.newMessage("user").set("content", fields.required("input"));
-            return input.messages;
-        }
-        List<JsonNode> items = fields.list("input", RequestMessages.MAX_MESSAGES - input.messages.size());
-        for (int i = 0; i < items.size(); i++) {
-            input.add(items.get(i), "input[" + i + "]");
+        for (int i = 0; i < items.all.size(); i++) {
+            input.add(
+                    items.all.get(i),
+                    i < items.earlier ? "previous_response_id" : "input[" + (i - items.earlier) + "]");
         }
         return input.messages;
     }
@@ -48,15 +46,15 @@ final class ResponsesInput {
             case "function_call_output" -> {
                 String id = item.required("call_id").asText();
                 if (!callIds.contains(id)) {
-                    throw ApiError.invalid(path + ".call_id", "the id of an earlier function_call; " + STATELESS);
+                    throw ApiError.invalid(path + ".call_id", "the id of an earlier function_call");
                 }
                 newMessage("tool")
                         .put("tool_call_id", id)
                         .put("content", text(item.required("output"), path + ".output"));
             }
-            case "item_reference" -> throw ApiError.unsupported(path, STATELESS);
             default ->
-                throw ApiError.invalid(path + ".type", "message, reasoning, function_call or function_call_output");
+                throw ApiError.invalid(
+                        path + ".type", "message, reasoning, function_call, function_call_output or item_reference");
         }
     }
 

@@ -23,14 +23,13 @@ final class ResponsesRequest {
 
     private ResponsesRequest() {}
 
-    static RequestFields asChat(RequestFields fields) {
-        for (String name : List.of("previous_response_id", "conversation")) {
-            if (fields.optional(name).isPresent()) {
-                throw ApiError.unsupported(name, ResponsesInput.STATELESS);
-            }
+    static RequestFields asChat(RequestFields fields, ResponsesInput.Items items) {
+        if (fields.optional("conversation").isPresent()) {
+            throw ApiError.unsupported(
+                    "conversation", "use 'previous_response_id', or send all earlier items in 'input'");
         }
         ObjectNode chat = JsonNodeFactory.instance.objectNode();
-        chat.set("messages", ResponsesInput.messages(fields));
+        chat.set("messages", ResponsesInput.messages(fields, items));
         SHARED.forEach(name -> fields.optional(name).ifPresent(value -> chat.set(name, value)));
         fields.integer("max_output_tokens", 1, Integer.MAX_VALUE).ifPresent(limit -> chat.put("max_tokens", limit));
         fields.optional("tools").ifPresent(tools -> {

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -145,6 +146,31 @@ class AgentRequestsTest {
     }
 
     @Test
+    void aStoredResponseIsContinuedByItsIdOrByItsItems() throws IOException {
+        JsonNode first = server.answer("/responses", AGENT + "'input':'Hi'}");
+        String result =
+                "{'type':'function_call_output','output':'3','call_id':" + first.at("/output/2/call_id") + "}]}";
+        String start = AGENT + "'input':[" + QUESTION + ",";
+        String references = first.get("output")
+                .valueStream()
+                .map(item -> "{'type':'item_reference','id':" + item.get("id") + "},")
+                .collect(Collectors.joining());
+        JsonNode usage = server.answer(
+                        "/responses", start + first.get("output").toString().replaceAll("^.|.$", "") + "," + result)
+                .get("usage");
+
+        assertThat(server.answer("/responses", start + references + result).get("usage"))
+                .isEqualTo(usage);
+        JsonNode unstored = server.answer(
+                "/responses",
+                AGENT + "'store':false,'previous_response_id':" + first.get("id") + ",'input':[" + result);
+        assertThat(unstored.get("usage")).isEqualTo(usage);
+        assertThat(error(server.post(
+                        "/responses", AGENT + "'input':'a','previous_response_id':" + unstored.get("id") + "}")))
+                .isEqualTo("400 unsupported_parameter previous_response_id");
+    }
+
+    @Test
     void aStreamOpensFillsAndClosesEachItemInNumberedEvents() throws IOException {
         List<String> types = new ArrayList<>();
         for (String event : server.post("/responses", AGENT + "'input':'Hi','stream':true}")
@@ -185,7 +211,7 @@ class AgentRequestsTest {
             'input':'a','previous_response_id':'x' | unsupported_parameter previous_response_id
             'input':'a','background':true | unsupported_parameter background
             'input':'a','tools':[{'type':'web_search'}] | invalid_value tools[0].type
-            'input':'a','tools':[{'type':'function','strict':true,SEARCH}] | unsupported_parameter tools[0].parameters
+            'input':'a','tools':[{'type':'function','strict':true,'name':'f','parameters':{'not':{}}}] | unsupported_parameter tools[0].parameters
             'input':'a','tools':[{'type':'function',SEARCH}],'tool_choice':{'type':'function','name':'x'} | invalid_value tool_choice.name
             'input':'a','text':{'format':{'type':'json_schema'}} | invalid_value text.format.schema
             'input':'a','reasoning':{'effort':'some'} | invalid_value reasoning.effort
