@@ -22,6 +22,10 @@ import java.util.Set;
 /** The only folder that an agent may use. Every path from the agent passes through here, and comes out without links. */
 public final class AgentRoot {
     private final Path root;
+
+    /** As the owner spelled it, which may be through a link. */
+    private final Path typedRoot;
+
     private final SecretFiles secrets;
 
     public AgentRoot(Path folder, SecretFiles secrets) throws IOException {
@@ -29,6 +33,7 @@ public final class AgentRoot {
             throw new UserError("FLAG_INVALID", "--root " + folder + " is not a folder", "create it first");
         }
         this.root = folder.toRealPath();
+        this.typedRoot = folder.toAbsolutePath().normalize();
         this.secrets = secrets;
         requireUnprotected(root, "--root");
     }
@@ -91,6 +96,9 @@ public final class AgentRoot {
             }
         }
         Path path = root.resolve(given).normalize();
+        if (!path.startsWith(root) && path.startsWith(typedRoot)) {
+            path = root.resolve(typedRoot.relativize(path));
+        }
         // Before any access: on Windows, even a look at a UNC path contacts its host.
         if (!path.startsWith(root)) {
             throw refused(name, "is outside the agent's folder");

@@ -15,7 +15,9 @@ import computer.autonet.base.Hash;
 import computer.autonet.ml.data.DataDigest;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.service.train.LowBalanceException;
+import computer.autonet.support.Activity;
 import computer.autonet.support.DaemonThreads;
+import computer.autonet.support.ProgressScope;
 import computer.autonet.support.UserError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -145,7 +147,7 @@ public final class AgentTrainings implements AutoCloseable {
         Optional<Running> running = find(out);
         if (running.isPresent()) {
             try {
-                running.get().task.get(wait.toMillis(), TimeUnit.MILLISECONDS);
+                running.get().await(wait);
             } catch (TimeoutException e) {
                 return running.get().progress("running");
             } catch (ExecutionException e) {
@@ -233,6 +235,19 @@ public final class AgentTrainings implements AutoCloseable {
             done.set("result", JSON.readTree(result.json()));
             WholeFile.replacePrivate(file, ByteBuffer.wrap(JSON.writeValueAsBytes(done)));
             return file;
+        }
+
+        /** Reports the activity to the caller's {@link ProgressScope} every second. */
+        void await(Duration wait) throws InterruptedException, ExecutionException, TimeoutException {
+            for (long second = 0; second < wait.toSeconds() && !task.isDone(); second++) {
+                ProgressScope.listener().accept(Activity.of(activity()));
+                TimeUnit.SECONDS.timedJoin(thread, 1);
+            }
+            task.get(wait.toMillisPart(), TimeUnit.MILLISECONDS);
+        }
+
+        private synchronized String activity() {
+            return status.text();
         }
 
         void stop() {

@@ -73,7 +73,7 @@ public final class PaidRequest {
     public static ObjectNode once(AgentRoot root, ActingAgent agent, String requestId, Hash arguments, Steps steps)
             throws IOException, InterruptedException {
         Path folder = root.state("requests");
-        Path file = folder.resolve(Hash.digest(agent.id() + " " + requestId).toHex() + ".json");
+        Path file = file(root, agent, requestId);
         try (OwnedFile turn = awaitTurn(folder)) {
             ObjectNode saved =
                     Files.notExists(file) ? JSON.createObjectNode().put("arguments", arguments.toHex()) : read(file);
@@ -93,6 +93,17 @@ public final class PaidRequest {
             request.save();
             return result;
         }
+    }
+
+    /** The saved result of a request; empty unless it has finished. */
+    public static Optional<JsonNode> result(AgentRoot root, ActingAgent agent, String requestId) throws IOException {
+        Path file = file(root, agent, requestId);
+        return Files.exists(file) ? Optional.ofNullable(read(file).get("result")) : Optional.empty();
+    }
+
+    private static Path file(AgentRoot root, ActingAgent agent, String requestId) throws IOException {
+        return root.state("requests")
+                .resolve(Hash.digest(agent.id() + " " + requestId).toHex() + ".json");
     }
 
     private static ObjectNode read(Path file) throws IOException {

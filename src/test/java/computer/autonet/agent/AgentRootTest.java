@@ -116,4 +116,15 @@ class AgentRootTest {
             refused(write(parent + "/rows.csv", TABLE).toString());
         }
     }
+
+    @Test
+    void aRootBehindALinkIsAlsoKnownByItsTypedName() throws IOException {
+        Path table = write("a.csv", TABLE);
+        Path link = Files.createSymbolicLink(outside.resolve("link"), folder);
+        Files.createSymbolicLink(folder.resolve("out.csv"), outside.resolve("table.csv"));
+        root = new AgentRoot(link, new SecretFiles(new ProfileStore(folder.resolve("profiles")), List.of()));
+
+        assertThat(root.readable(link.resolve("a.csv").toString())).isEqualTo(table);
+        refused(outside.resolve("table.csv").toString(), link.resolve("out.csv").toString(), link + "/../table.csv");
+    }
 }

@@ -7,8 +7,6 @@ import static computer.autonet.cli.mcp.ToolParameter.text;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.agent.AgentRoot;
 import computer.autonet.cli.train.DataCommand;
 import computer.autonet.cli.train.PredictCommand;
@@ -60,13 +58,11 @@ record DataTools(AgentRoot root) {
                     FORMAT.stream())
             .toList();
 
-    /** More would fill a model's context. */
-    private static final int MAX_PREDICTIONS = 100;
-
     private static final ToolParameter MODEL = text("model", "Path of a model's folder.");
     private static final ToolParameter OUT = text(
             "out",
-            "Path of a new CSV file for all predictions. Without it, you get the first " + MAX_PREDICTIONS + ".");
+            "Path of a new CSV file for all predictions. Without it, you get at most the first "
+                    + ResultLimit.MAX_PREDICTIONS + ".");
     private static final List<ToolParameter> PREDICTING = Stream.concat(
                     Stream.of(
                             PROMPT,
@@ -125,12 +121,6 @@ record DataTools(AgentRoot root) {
         if (arguments.json(OUT).isPresent()) {
             words.add("--out=" + root.unused(arguments.text(OUT)));
         }
-        ObjectNode result = LocalCommands.run(LocalCommands.parse(new PredictCommand(), words, paths));
-        if (result.get("predictions") instanceof ArrayNode all && all.size() > MAX_PREDICTIONS) {
-            result.put("omitted", all.size() - MAX_PREDICTIONS)
-                    .putArray("predictions")
-                    .addAll(all.valueStream().limit(MAX_PREDICTIONS).toList());
-        }
-        return result;
+        return LocalCommands.run(LocalCommands.parse(new PredictCommand(), words, paths));
     }
 }

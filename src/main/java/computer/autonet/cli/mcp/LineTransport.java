@@ -3,9 +3,10 @@ package computer.autonet.cli.mcp;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.base.TerminalText;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.JsonMappers;
-import io.modelcontextprotocol.common.McpTransportContext;
+import computer.autonet.support.ProgressScope;
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.server.McpStatelessServerHandler;
 import io.modelcontextprotocol.spec.McpError;
@@ -23,18 +24,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 /**
- * MCP's stdio transport: one JSON-RPC message per line. The SDK's own fails when two replies are sent at once, stops at a malformed
+ * MCP's stdio transport: one JSON-RPC message or batch per line. The SDK's own fails when two replies are sent at once, stops at a malformed
  * line, and cannot cancel a call.
  */
 final class LineTransport implements McpStatelessServerTransport {
@@ -47,10 +50,13 @@ final class LineTransport implements McpStatelessServerTransport {
     /** Time for running calls to answer after the input has ended. */
     private static final long DRAIN_SECONDS = 60;
 
+    /** A running request. Whoever removes it from {@link #calls} completes its reply, which is empty after a cancellation. */
+    private record Call(Future<?> task, CompletableFuture<Optional<Object>> reply) {}
+
     private final McpJsonMapper mapper;
     private final OutputStream out;
     private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("mcp-call"));
-    private final Map<Object, Future<?>> calls = new ConcurrentHashMap<>();
+    private final Map<Object, Call> calls = new ConcurrentHashMap<>();
     private @Nullable McpStatelessServerHandler handler;
 
     LineTransport(McpJsonMapper mapper, OutputStream out) {
@@ -99,21 +105,40 @@ final class LineTransport implements McpStatelessServerTransport {
                     leadingId(text),
                     ErrorCodes.INVALID_REQUEST,
                     "TOO_LARGE: a message has more than " + MAX_LINE_BYTES + " bytes; pass data as a file"));
+        } else if (text.stripLeading().startsWith("[")) {
+            receiveBatch(text);
         } else if (!text.isBlank()) {
-            parse(text).ifPresent(this::dispatch);
+            var unused = dispatch(text).thenAccept(reply -> reply.ifPresent(this::send));
         }
     }
 
-    private Optional<McpSchema.JSONRPCMessage> parse(String text) {
+    /** MCP 2025-03-26 has batches. Their replies are sent together, and one of only notifications gets none. */
+    private void receiveBatch(String text) {
+        JsonNode batch;
         try {
-            return Optional.of(McpSchema.deserializeJsonRpcMessage(mapper, text));
-        } catch (IOException | RuntimeException e) {
-            send(error(
-                    leadingId(text),
-                    e instanceof IOException ? ErrorCodes.PARSE_ERROR : ErrorCodes.INVALID_REQUEST,
-                    "the line is not one JSON-RPC message"));
-            return Optional.empty();
+            batch = JsonMappers.JSON.readTree(text);
+        } catch (IOException e) {
+            send(error(null, ErrorCodes.PARSE_ERROR, "the line is not JSON"));
+            return;
         }
+        if (batch.isEmpty() || batch.size() > MAX_CALLS) {
+            send(error(null, ErrorCodes.INVALID_REQUEST, "a batch has 1 to " + MAX_CALLS + " messages"));
+            return;
+        }
+        List<CompletableFuture<Optional<Object>>> replies = batch.valueStream()
+                .map(message -> message.isObject()
+                        ? dispatch(message.toString())
+                        : refusal(null, ErrorCodes.INVALID_REQUEST, "a message is not an object"))
+                .toList();
+        var unused = CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
+                .thenRun(() -> {
+                    List<Object> all = replies.stream()
+                            .flatMap(reply -> reply.join().stream())
+                            .toList();
+                    if (!all.isEmpty()) {
+                        send(all);
+                    }
+                });
     }
 
     /** The id of a broken message, if it comes before the damage. Without it a client waits for ever. */
@@ -132,41 +157,79 @@ final class LineTransport implements McpStatelessServerTransport {
         }
     }
 
-    private void dispatch(McpSchema.JSONRPCMessage message) {
+    private CompletableFuture<Optional<Object>> dispatch(String text) {
+        McpSchema.JSONRPCMessage message;
+        try {
+            message = McpSchema.deserializeJsonRpcMessage(mapper, text);
+        } catch (IOException | RuntimeException e) {
+            return refusal(
+                    leadingId(text),
+                    e instanceof IOException ? ErrorCodes.PARSE_ERROR : ErrorCodes.INVALID_REQUEST,
+                    "the line is not one JSON-RPC message");
+        }
         if (message instanceof McpSchema.JSONRPCRequest request) {
-            var call = new FutureTask<>(() -> answer(request), true);
-            if (calls.size() < MAX_CALLS && calls.putIfAbsent(request.id(), call) == null) {
-                threads.execute(call);
-            } else {
-                send(error(
-                        request.id(),
-                        ErrorCodes.INVALID_REQUEST,
-                        "BUSY: " + MAX_CALLS + " calls, or one with this id, are running; wait for their results"));
-            }
-        } else if (message instanceof McpSchema.JSONRPCNotification notice
+            return start(request);
+        }
+        if (message instanceof McpSchema.JSONRPCNotification notice
                 && notice.method().equals("notifications/cancelled")
                 && notice.params() instanceof Map<?, ?> params) {
-            Optional.ofNullable(params.get("requestId")).map(calls::remove).ifPresent(call -> call.cancel(true));
+            Optional.ofNullable(params.get("requestId")).map(calls::remove).ifPresent(call -> {
+                call.task.cancel(true);
+                call.reply.complete(Optional.empty());
+            });
         }
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    private CompletableFuture<Optional<Object>> start(McpSchema.JSONRPCRequest request) {
+        var task = new FutureTask<>(() -> answer(request), true);
+        var call = new Call(task, new CompletableFuture<>());
+        if (calls.size() >= MAX_CALLS || calls.putIfAbsent(request.id(), call) != null) {
+            return refusal(
+                    request.id(),
+                    ErrorCodes.INVALID_REQUEST,
+                    "BUSY: " + MAX_CALLS + " calls, or one with this id, are running; wait for their results");
+        }
+        threads.execute(task);
+        return call.reply;
     }
 
     private void answer(McpSchema.JSONRPCRequest request) {
         Object reply = error(request.id(), ErrorCodes.INTERNAL_ERROR, "the request failed");
-        try {
-            reply = Objects.requireNonNull(handler)
-                    .handleRequest(McpTransportContext.EMPTY, request)
-                    .blockOptional()
-                    .orElseThrow();
+        var reports = new AtomicLong();
+        try (var scope = ProgressScope.open(activity -> sendProgress(request, reports, activity.text()))) {
+            reply = new StatelessProtocol(Objects.requireNonNull(handler), protocolVersions()).answer(request);
         } catch (McpError e) {
             reply = McpSchema.JSONRPCResponse.error(request.id(), e.getJsonRpcError());
         } catch (IllegalArgumentException e) {
             reply = error(request.id(), ErrorCodes.INVALID_PARAMS, "the parameters do not fit the method");
         } finally {
-            // A cancelled request gets no reply.
-            if (calls.remove(request.id()) != null) {
-                send(reply);
+            Call call = calls.remove(request.id());
+            if (call != null) {
+                call.reply.complete(Optional.of(reply));
             }
         }
+    }
+
+    /** Progress must rise, and a call's phases have no common unit, so it counts the reports. None follows the reply. */
+    private synchronized void sendProgress(McpSchema.JSONRPCRequest request, AtomicLong reports, String text) {
+        JsonNode token = StatelessProtocol.metadata(request).path("progressToken");
+        if ((token.isTextual() || token.isNumber()) && !text.isEmpty() && calls.containsKey(request.id())) {
+            send(new McpSchema.JSONRPCNotification(
+                    request.jsonrpc(),
+                    McpSchema.METHOD_NOTIFICATION_PROGRESS,
+                    Map.of(
+                            "progressToken",
+                            token,
+                            "progress",
+                            reports.incrementAndGet(),
+                            "message",
+                            TerminalText.escape(text))));
+        }
+    }
+
+    private static CompletableFuture<Optional<Object>> refusal(@Nullable Object id, int code, String message) {
+        return CompletableFuture.completedFuture(Optional.of(error(id, code, message)));
     }
 
     private static JsonNode error(@Nullable Object id, int code, String message) {

@@ -104,9 +104,11 @@ public final class McpCommand implements Callable<Integer>, LocalByDefault {
         try (var trainings = new AgentTrainings(folder)) {
             List<AgentTool> tools = new ArrayList<>(new DataTools(folder).tools());
             tools.addAll(new TrainingTools(folder, trainings, network).tools());
+            tools.replaceAll(ResultLimit::applyTo);
             network.ifPresent(connection -> {
                 tools.addAll(new TradeTools(folder, connection, new AvoidedProviders()).tools());
                 tools.addAll(new VotingTools(connection).tools());
+                tools.add(new CancelTool(folder, connection).tool());
             });
             ToolServer.serve(tools, in, out);
         }

@@ -83,7 +83,7 @@ record TrainingTools(AgentRoot root, AgentTrainings trainings, Optional<AgentCon
                         this::status),
                 new AgentTool(
                         "stop_training",
-                        "Interrupt a training. A funded project keeps running on the network.",
+                        "Interrupt a training. A funded project keeps running on the network, until cancel_training.",
                         AgentTool.Effect.WRITES_FILES,
                         FILES,
                         List.of(OUT),

@@ -143,7 +143,7 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
     @Option(
             names = "--device",
             paramLabel = "N",
-            description = "With --engine opencl: a number from device check. Default: the first GPU.")
+            description = "With --engine opencl: a number from device check. Default: the fastest exact device.")
     @Nullable
     Integer device;
 
@@ -156,7 +156,7 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
     @Override
     public Integer call() {
         String meanwhile = network.bounty == null
-                ? ". A funded project keeps running meanwhile"
+                ? ". A funded project keeps running meanwhile, until project close cancels it"
                 : ". A funded bounty waits for your test rows meanwhile";
         String advice = isRemote() && !federation.isGiven() ? meanwhile : "";
         return TrainingScreen.show(output, advice, this::run);
@@ -178,6 +178,7 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
             listener.accept(event);
             if (event instanceof Progress.Funded funded) {
                 listener.accept(new Progress.Info("resume     " + resumeCommand(funded.project())));
+                listener.accept(new Progress.Info("cancel     " + cancelCommand(funded.project())));
             }
         };
         if (federation.dryRun) {
@@ -193,12 +194,30 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
     }
 
     private String resumeCommand(String project) {
-        var command = new StringBuilder(Program.called() + " train --resume " + project);
+
         var flags = new ArrayList<>(List.of(
                 "--profile", "--gateway", "--ca", "--client-certificate", "--test", "--probe", "--out", "--data-dir"));
         if (network.confidential || network.bounty != null) {
             flags.addAll(List.of("--as", "--keystore", "--password-file"));
         }
+        return withGivenFlags("train --resume " + project, flags);
+    }
+
+    private String cancelCommand(String project) {
+        return withGivenFlags(
+                "project close " + project,
+                List.of(
+                        "--profile",
+                        "--gateway",
+                        "--ca",
+                        "--client-certificate",
+                        "--as",
+                        "--keystore",
+                        "--password-file"));
+    }
+
+    private String withGivenFlags(String words, List<String> flags) {
+        var command = new StringBuilder(Program.called() + " " + words);
         for (String flag : flags) {
             if (isGiven(flag)) {
                 command.append(' ')

@@ -52,15 +52,17 @@ public final class DirectTools {
                 .toList();
     }
 
-    /** Calls a trading or voting tool on this thread. The arguments are JSON with single quotes. */
+    /** Calls a trading, voting or cancelling tool on this thread. The arguments are JSON with single quotes. */
     public static JsonNode call(CliContext context, Path root, List<String> flags, String name, String arguments)
             throws IOException, InterruptedException {
         McpCommand command = parse(context, root, flags);
         var folder = new AgentRoot(root, new SecretFiles(ProfileStore.ofUser(), List.of()));
         var network = new AgentConnection(command, context.connector(), command.signer.key(context.keyFiles()), folder);
-        return Stream.concat(
-                        new TradeTools(folder, network, new AvoidedProviders()).tools().stream(),
-                        new VotingTools(network).tools().stream())
+        return Stream.of(
+                        new TradeTools(folder, network, new AvoidedProviders()).tools(),
+                        new VotingTools(network).tools(),
+                        List.of(new CancelTool(folder, network).tool()))
+                .flatMap(List::stream)
                 .filter(tool -> tool.name().equals(name))
                 .findFirst()
                 .orElseThrow()

@@ -372,7 +372,7 @@ class PaidToolsTest {
     @Test
     @Tag("integration")
     void aTrainingDrawsWhatItsCostLacksAndNothingIfItIsRefusedOrExists() throws Exception {
-        var unused = market.issue("trainer", "1000");
+        McpExchange server = server(market.issue("trainer", "1000"));
         var key = LocalMarket.key("trainer");
         var root = new AgentRoot(market.root, new SecretFiles(ProfileStore.ofUser(), List.of()));
         RemoteNetwork honest = RemoteNetwork.at(
@@ -416,6 +416,20 @@ class PaidToolsTest {
             JsonNode project = fund(root, agent, "a", options);
             assertThat(fund(root, agent, "c", options)).isEqualTo(project);
             assertThat(cost.subtract(BigDecimal.TEN)).isEqualByComparingTo(spent("trainer"));
+
+            assertThat(server.call("cancel_training", "{'request_id':'b'}").toString())
+                    .contains("NO_SUCH_TRAINING");
+            assertThat(server.call("cancel_training", "{'request_id':'a'}")
+                            .path("ended")
+                            .asBoolean())
+                    .isTrue();
+            Patience.await(
+                    "the refund",
+                    60,
+                    () -> session.await(session.client().account(agent.address()))
+                            .state()
+                            .balance()
+                            .equals(Amount.parseTokens(cost.toPlainString())));
 
             var changed = new AgentTrainings.Order(Hash.digest("a"), Hash.digest("other files"));
             assertThatThrownBy(() -> trainings.start("m", changed, (placed, listener) -> {
