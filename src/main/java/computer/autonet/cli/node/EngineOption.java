@@ -37,7 +37,7 @@ final class EngineOption {
     @Option(
             names = "--device",
             paramLabel = "N",
-            description = "With --engine opencl: a number from device check. Default: the first GPU.")
+            description = "With --engine opencl: a number from device check. Default: the fastest exact device.")
     @Nullable
     Integer device;
 

@@ -4,13 +4,20 @@ import computer.autonet.ml.training.opencl.DeviceException;
 import computer.autonet.ml.training.opencl.DeviceInfo;
 import computer.autonet.ml.training.opencl.OpenClDevice;
 import computer.autonet.ml.training.opencl.OperatorComparison;
+import computer.autonet.ml.training.opencl.ProductSpeed;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.support.Notice;
 import computer.autonet.support.UserError;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /** Finds OpenCL devices, and admits one only if every operator gives the bits of the Java kernels (DEVICE-01). */
@@ -50,10 +57,47 @@ public final class DeviceAdmission {
                 .orElse(devices.get(0));
     }
 
+    /**
+     * The fastest exact device. If there is none, throws the refusal of the {@link #preferred} one.
+     *
+     * @param speed throws for a device that is inexact or fails; a lone device is not timed
+     */
+    static DeviceInfo fastest(List<DeviceInfo> devices, ToDoubleFunction<DeviceInfo> speed, Consumer<Notice> notices) {
+        if (devices.size() == 1) {
+            return devices.get(0);
+        }
+        Map<DeviceInfo, Double> speeds = new LinkedHashMap<>();
+        Map<DeviceInfo, TrainingException> refusals = new HashMap<>();
+        for (DeviceInfo device : devices) {
+            try {
+                speeds.put(device, speed.applyAsDouble(device));
+            } catch (TrainingException unusable) {
+                refusals.put(device, unusable);
+                notices.accept(Notice.note("device " + device.index() + " is not used: " + unusable.problem()));
+            }
+        }
+        if (speeds.isEmpty()) {
+            throw Objects.requireNonNull(refusals.get(preferred(devices)));
+        }
+        return Collections.max(speeds.entrySet(), Map.Entry.comparingByValue()).getKey();
+    }
+
+    private static double exactSpeed(DeviceInfo info) {
+        try (OpenClDevice device = openExact(info, name(info))) {
+            return ProductSpeed.gflopsOf(device);
+        } catch (DeviceException e) {
+            throw refusal(e);
+        }
+    }
+
+    private static String name(DeviceInfo info) {
+        return "OpenCL device " + info.index() + " (" + info.name() + ", driver " + info.driver() + ")";
+    }
+
     /** Opens and checks a device. No verdict is stored, so each start checks the driver that it has loaded. */
     public static GuardedDevice admit(Optional<Integer> number, Consumer<Notice> notices) {
-        DeviceInfo info = preferred(devices(number));
-        String name = "OpenCL device " + info.index() + " (" + info.name() + ", driver " + info.driver() + ")";
+        DeviceInfo info = fastest(devices(number), DeviceAdmission::exactSpeed, notices);
+        String name = name(info);
         OpenClDevice device;
         try {
             device = openExact(info, name);

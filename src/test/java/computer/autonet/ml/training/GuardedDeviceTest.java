@@ -19,11 +19,14 @@ import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.support.Notice;
 import computer.autonet.testkit.FaultyDevice;
 import computer.autonet.testkit.FaultyDevice.Fault;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +34,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -190,7 +195,27 @@ class GuardedDeviceTest {
     }
 
     @Test
-    void theFirstGpuIsTheDefaultAndAnUnknownNumberListsTheDevices() {
+    void theFastestExactDeviceIsTheDefault() {
+        List<DeviceInfo> all = IntStream.range(0, 4)
+                .mapToObj(i -> new DeviceInfo(i, "", "card " + i, "", "", "GPU", 1, 1))
+                .toList();
+        ToDoubleFunction<DeviceInfo> speed = info -> {
+            if (info.index() < 2) {
+                throw new TrainingException(
+                        TrainingException.Reason.NOT_REPRODUCIBLE, info.name() + " differs", "try another");
+            }
+            return info.index();
+        };
+        List<Notice> skipped = new ArrayList<>();
+
+        assertThat(DeviceAdmission.fastest(all, speed, skipped::add)).isEqualTo(all.get(3));
+        assertThat(skipped).hasSize(2);
+        assertThatThrownBy(() -> DeviceAdmission.fastest(all.subList(0, 2), speed, skipped::add))
+                .hasMessageContaining("card 0 differs");
+    }
+
+    @Test
+    void theFirstGpuExplainsARefusalAndAnUnknownNumberListsTheDevices() {
         List<DeviceInfo> all = List.of(
                 new DeviceInfo(0, "", "host", "", "", "CPU", 1, 1), new DeviceInfo(1, "", "card", "", "", "GPU", 1, 1));
 

@@ -22,18 +22,26 @@ public record ProductSpeed(double deviceGflops, double cpuGflops) {
 
     /** Times each side for about a second, and takes its fastest batch. */
     public static ProductSpeed measure(OpenClDevice device, int cpuThreads) {
-        var random = new SplittableRandom(1);
-        FloatMatrix x = FloatMatrix.uniform(ROWS, INPUTS, 1, random);
-        FloatMatrix weight = FloatMatrix.uniform(OUTPUTS, INPUTS, 1, random);
-        double onDevice = device.withTape(0, tape -> {
+        FloatMatrix x = operand(ROWS);
+        FloatMatrix weight = operand(OUTPUTS);
+        var cpu = new CpuOps(cpuThreads);
+        return new ProductSpeed(
+                gflopsOf(device), gflops(() -> cpu.linear(cpu.constant(x), cpu.frozen(weight), null), () -> {}));
+    }
+
+    /** Times only the device. */
+    public static double gflopsOf(OpenClDevice device) {
+        FloatMatrix x = operand(ROWS);
+        return device.withTape(0, tape -> {
             var ops = new DeviceOps(tape, DecoderOps.MAX_LOGITS);
-            var layer = DeviceLinear.of(tape, ops.constant(weight));
+            var layer = DeviceLinear.of(tape, ops.constant(operand(OUTPUTS)));
             DeviceBuffer y = tape.activation(ROWS * OUTPUTS);
             return gflops(() -> layer.forward(ops.constant(x), 0, ROWS, null, y), tape.queue()::finish);
         });
-        var cpu = new CpuOps(cpuThreads);
-        return new ProductSpeed(
-                onDevice, gflops(() -> cpu.linear(cpu.constant(x), cpu.frozen(weight), null), () -> {}));
+    }
+
+    private static FloatMatrix operand(int rows) {
+        return FloatMatrix.uniform(rows, INPUTS, 1, new SplittableRandom(rows));
     }
 
     private static double gflops(Runnable product, Runnable await) {
