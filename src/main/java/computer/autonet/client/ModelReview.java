@@ -44,7 +44,7 @@ public record ModelReview(ProcessId project, int round, BlobId model, Hash descr
     public static final int REFUSED = 3;
 
     /** The model families that generate text. */
-    public static final Set<String> FAMILIES = Set.of("llama", "llama-grpo");
+    public static final Set<String> FAMILIES = Set.of("llama", "llama-grpo", "llama-dpo");
 
     private static final List<Ruling> RULINGS = Stream.concat(VERDICTS.stream(), Stream.of("review refused"))
             .map(text -> new Ruling(text, Optional.empty()))

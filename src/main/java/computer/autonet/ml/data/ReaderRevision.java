@@ -8,7 +8,7 @@ public enum ReaderRevision {
     SECOND,
     /** Adds durations, time zones, infinities, merged cells and totals. */
     THIRD,
-    /** Release 0.5. It reads cells as the third does, and differs in how a training splits them and infers its label. */
+    /** Release 0.5. It reads cells as the third does, and differs in how a training splits them and infers its label. Chats may have tools, ratings and preferences. */
     FOURTH;
 
     public boolean isAtLeast(ReaderRevision other) {

@@ -8,7 +8,7 @@ public record ConfidenceInterval(double value, double low, double high) {
     static final double Z = 1.959963984540054;
 
     /** Wilson's score interval, which stays useful at 0% and 100%. {@code total} must be positive. */
-    static ConfidenceInterval ofProportion(double hits, double total) {
+    public static ConfidenceInterval ofProportion(double hits, double total) {
         double share = hits / total;
         double centre = (hits + Z * Z / 2) / (total + Z * Z);
         double margin = Z * Math.sqrt(hits * (1 - share) + Z * Z / 4) / (total + Z * Z);

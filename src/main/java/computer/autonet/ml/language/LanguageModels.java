@@ -7,6 +7,7 @@ import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.model.RandomExamples;
+import computer.autonet.ml.model.llama.DpoFamily;
 import computer.autonet.ml.model.llama.LlamaDecoder;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.llama.grpo.GrpoFamily;
@@ -36,7 +37,7 @@ public final class LanguageModels {
     private LanguageModels() {}
 
     public static boolean generatesText(ModelManifest manifest) {
-        return manifest.family().equals(LlamaFamily.NAME) || manifest.family().equals(GrpoFamily.NAME);
+        return Set.of(LlamaFamily.NAME, GrpoFamily.NAME, DpoFamily.NAME).contains(manifest.family());
     }
 
     /** Reads a folder that {@code train} wrote, or a Hugging Face model by folder or name, which gets an adapter of zeros. */

@@ -2,6 +2,7 @@ package computer.autonet.ml.selection;
 
 import computer.autonet.ml.model.jepa.ConvJepaFamily;
 import computer.autonet.ml.model.jepa.JepaFamily;
+import computer.autonet.ml.model.llama.DpoFamily;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.trees.TreesFamily;
 import computer.autonet.ml.model.vision.VisionFamily;
@@ -27,7 +28,13 @@ public enum FamilyOption {
             ConvJepaFamily.NAME,
             TreesFamily.NAME,
             VisionFamily.NAME),
-    LORA_TARGETS("--lora-targets", Scope.ONLY, "names layers of a language model", "leave it out", LlamaFamily.NAME),
+    LORA_TARGETS(
+            "--lora-targets",
+            Scope.ONLY,
+            "names layers of a language model",
+            "leave it out",
+            LlamaFamily.NAME,
+            DpoFamily.NAME),
     EPOCHS(
             "--epochs",
             Scope.EXCEPT,

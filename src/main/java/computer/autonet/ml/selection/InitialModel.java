@@ -11,6 +11,7 @@ import computer.autonet.ml.data.hub.PretrainedBackbone;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.ml.model.jepa.EncoderFamily;
+import computer.autonet.ml.model.llama.DpoFamily;
 import computer.autonet.ml.model.onnx.OnnxFamily;
 import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.port.file.PathNames;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
 /** Builds the model that a project starts from: a new one that suits the data, a pretrained one, or an earlier result. */
 public final class InitialModel {
     /** The candidates when {@code --model} names no family. Any other family is used only by name. */
-    private static final List<String> DEFAULT_FAMILIES = List.of("mlp", "cnn", "bert", "llama");
+    private static final List<String> DEFAULT_FAMILIES = List.of("mlp", "cnn", "bert", DpoFamily.NAME, "llama");
 
     private final ModelDesigner.Choice choice;
     private final TextUse textUse;
@@ -105,7 +106,7 @@ public final class InitialModel {
             return importer.analyzeUnlabelled(data);
         }
         if (earlier.isPresent()) {
-            return importer.analyze(data, earlier.get().preprocessing());
+            return importer.analyzeToContinue(data, earlier.get().preprocessing());
         }
         return importer.analyze(data, this::fetchPretrained, textUse);
     }
@@ -170,7 +171,8 @@ public final class InitialModel {
                     .withFiles(
                             model.manifest().frozen(),
                             request(analysis, sample, exampleCount).preprocessing());
-            return new SavedModel(manifest, model.frozen(), analysis.files(), model.parameters());
+            var continued = new SavedModel(manifest, model.frozen(), analysis.files(), model.parameters());
+            return analysis.schema().hasPreferences() ? DpoFamily.continuing(continued, sample) : continued;
         }
         ModelFamily.Request request = request(analysis, sample, exampleCount);
         return initialize(

@@ -1,5 +1,7 @@
 package computer.autonet.port.language;
 
+import java.util.Locale;
+
 /**
  * A chat in which the assistant may call tools. Messages and tools are JSON arrays in the form of OpenAI's API, which chat
  * templates read field by field.
@@ -9,5 +11,16 @@ package computer.autonet.port.language;
 public record ToolChat(String messages, String tools, String variables) {
     public ToolChat(String messages, String tools) {
         this(messages, tools, "{}");
+    }
+
+    /** The id that a template sees for a chat's call, counted from 1. It has the nine characters that Mistral's templates require. */
+    public static String callId(int number) {
+        return String.format(Locale.ROOT, "call%05d", number);
+    }
+
+    /** A message's content with one more call, for a template that reads calls only from there, as SmolLM3's does. */
+    public static String withTaggedCall(String content, String name, String arguments) {
+        return content + (content.isEmpty() ? "" : "\n") + "<tool_call>\n{\"name\": \"" + name + "\", \"arguments\": "
+                + arguments + "}\n</tool_call>";
     }
 }

@@ -101,6 +101,14 @@ public final class EncodedExamples implements Examples {
     private void checkTarget() {
         if (schema.target() instanceof ExampleSchema.Classes classes) {
             require(Integer.compareUnsigned(bytes.getInt(), classes.count()) < 0, "a label is out of range");
+        } else if (schema.hasPreferences()) {
+            long excess = bytes.getInt();
+            int length = bytes.duplicate().getChar();
+            long preferred = length / 2 + excess;
+            int limit = schema.input().textPart().orElseThrow().maxLength() / 2;
+            require(
+                    Math.min(preferred, length - preferred) >= 2 && Math.max(preferred, length - preferred) <= limit,
+                    "a sequence of a pair is too short or too long");
         } else if (schema.target() instanceof ExampleSchema.NextToken) {
             int unscored = bytes.getInt();
             require(unscored >= 0 && unscored < bytes.duplicate().getChar() - 1, "a sequence has no token to predict");

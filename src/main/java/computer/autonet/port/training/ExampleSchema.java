@@ -164,11 +164,20 @@ public record ExampleSchema(Input input, Target target) {
         }
     }
 
-    /** Each token's successor. An example's label says how many predictions at its start, such as those of a prompt, are not scored. */
-    public record NextToken() implements Target {
+    /**
+     * Each token's successor. An example's label says how many predictions at its start, such as those of a prompt, are not scored.
+     *
+     * @param paired whether an example is instead a preferred sequence and then a rejected one (LLAMA-20). Its label is the number of
+     *     tokens by which the first exceeds half of both, rounded down.
+     */
+    public record NextToken(boolean paired) implements Target {
+        public NextToken() {
+            this(false);
+        }
+
         @Override
         public String toString() {
-            return "the next token";
+            return paired ? "the preferred reply" : "the next token";
         }
     }
 
@@ -273,6 +282,11 @@ public record ExampleSchema(Input input, Target target) {
         return target instanceof Reward;
     }
 
+    /** Whether each example is a pair of a preferred and a rejected text. */
+    public boolean hasPreferences() {
+        return target instanceof NextToken next && next.paired();
+    }
+
     /** Whether each example has a class, a number or tags. */
     public boolean hasLabels() {
         return target instanceof Classes || target instanceof Regression || hasTags();
@@ -289,7 +303,7 @@ public record ExampleSchema(Input input, Target target) {
 
     /** The metric reported for this target. */
     public Metric metric() {
-        if (target instanceof Classes) {
+        if (target instanceof Classes || hasPreferences()) {
             return Metric.ACCURACY;
         }
         if (hasTags()) {
@@ -329,7 +343,7 @@ public record ExampleSchema(Input input, Target target) {
         if (target instanceof Classes classes) {
             out.put((byte) 'C').putInt(classes.count());
         } else if (target instanceof NextToken) {
-            out.put((byte) 'N');
+            out.put((byte) (hasPreferences() ? 'D' : 'N'));
         } else if (target instanceof Reward reward) {
             out.put((byte) 'E').putInt(reward.levels());
         } else if (target instanceof Unlabelled) {
@@ -377,6 +391,7 @@ public record ExampleSchema(Input input, Target target) {
         Input input = readInput(in);
         Target target = switch (in.get()) {
             case 'N' -> new NextToken();
+            case 'D' -> new NextToken(true);
             case 'C' -> new Classes(in.getInt());
             case 'E' -> new Reward(in.getInt());
             case 'U' -> new Unlabelled();

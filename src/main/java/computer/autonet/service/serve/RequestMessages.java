@@ -11,7 +11,6 @@ import computer.autonet.port.language.ToolChat;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -106,12 +105,11 @@ final class RequestMessages {
         String name = OfferedTools.name(function, path + ".function");
         String arguments = arguments(function, path + ".function");
         int number = callIds.size() + 1;
-        String id = callIds.computeIfAbsent(
-                call.required("id").asText(), unused -> String.format(Locale.ROOT, "call%05d", number));
+        String id = callIds.computeIfAbsent(call.required("id").asText(), unused -> ToolChat.callId(number));
         ToolCallFormat format = model.toolFormat().orElseThrow();
         if (format == ToolCallFormat.HERMES_IN_CONTENT) {
-            String before = message.get("content").asText();
-            message.put("content", before + (before.isEmpty() ? "" : "\n") + format.written(name, arguments));
+            message.put(
+                    "content", ToolChat.withTaggedCall(message.get("content").asText(), name, arguments));
         } else {
             message.withArrayProperty("tool_calls")
                     .addObject()

@@ -96,11 +96,6 @@ enum ToolCallFormat {
         return this == LLAMA ? Optional.of(CALL_START) : Optional.empty();
     }
 
-    /** An earlier call, for {@link #HERMES_IN_CONTENT}. */
-    String written(String name, String arguments) {
-        return marker + "\n" + CALL_START + ": \"" + name + "\", \"arguments\": " + arguments + "}\n" + END_TAG;
-    }
-
     /** The rule of a message that is only calls, given the rule of each tool's arguments. */
     GrammarRule markedCalls(Map<String, GrammarRule> tools, boolean parallel) {
         return sequence(literal(marker), afterMarker(tools, parallel));

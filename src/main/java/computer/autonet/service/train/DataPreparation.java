@@ -5,9 +5,11 @@ import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.data.dataset.ScoreCaveat;
+import computer.autonet.ml.model.llama.DpoFamily;
 import computer.autonet.ml.selection.ClassWeighting;
 import computer.autonet.ml.selection.ModelSelection;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +33,12 @@ record DataPreparation(
         if (planner.settings().has(TrainOption.CLASS_WEIGHT)) {
             ClassWeighting.requireClasses(analysis.schema());
         }
+        if (planner.settings().has(TrainOption.BETA) && !analysis.schema().hasPreferences()) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "--beta applies only to preference pairs",
+                    "leave it out, or give records with chosen and rejected");
+        }
         ImportedData data = chooser.growsTrees()
                 ? importer.splitShared(analysis, test, planner.seed())
                 : importer.split(analysis, test, planner.seed(), planner.solvers(), planner.minRoundsPerPass());
@@ -49,7 +57,10 @@ record DataPreparation(
                 .ifPresent(caveats::add);
         listener.status("building the model");
         DataAnalysis fitted = analysis.fittedOn(data);
-        SavedModel created = chooser.create(fitted, data.shards().get(0), data.trainingCount());
+        SavedModel designed = chooser.create(fitted, data.shards().get(0), data.trainingCount());
+        SavedModel created = settings.find(TrainOption.BETA)
+                .map(beta -> DpoFamily.withBeta(designed, beta.floatValue()))
+                .orElse(designed);
         ReaderRevision revision = importer.options().revision();
         UnaryOperator<SavedModel> weighting = planner.weighting(created, data, revision);
         Optional<Refit> refit = all.map(rows -> new Refit(

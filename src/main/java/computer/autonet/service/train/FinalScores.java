@@ -1,9 +1,11 @@
 package computer.autonet.service.train;
 
 import computer.autonet.ml.data.folder.RecordVersion;
+import computer.autonet.ml.evaluation.ConfidenceInterval;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.report.ModelEvaluation;
+import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
@@ -20,13 +22,15 @@ import java.util.Optional;
  * @param evaluation empty unless the model is supervised and this machine has held-out data
  * @param measuredOn {@code test} or {@code validation}
  * @param encoder the figures of a self-supervised encoder
+ * @param pairs the number of held-out preference pairs; 0 for other data, or if it is unknown
  */
 record FinalScores(
         Optional<Double> value,
         Optional<Double> baselineLoss,
         Optional<ModelEvaluation> evaluation,
         String measuredOn,
-        Optional<String> encoder) {
+        Optional<String> encoder,
+        long pairs) {
     /** @param report the committee's validation of this model */
     static FinalScores measure(
             Trainer trainer,
@@ -48,7 +52,11 @@ record FinalScores(
                 lossBefore(trainer, inputs, listener),
                 evaluation,
                 inputs.heldOutName(),
-                inputs.encoder().map(monitor -> monitor.describe(model.parameters())));
+                inputs.encoder().map(monitor -> monitor.describe(model.parameters())),
+                inputs.heldOut().stream()
+                        .filter(set -> set.schema().hasPreferences())
+                        .mapToLong(EncodedExamples::count)
+                        .sum());
     }
 
     /**
@@ -75,11 +83,20 @@ record FinalScores(
 
     /** The score, and what it was measured on. */
     String describe(Metric metric) {
-        return value.map(known -> metric.format(known) + " on the " + measuredOn + " set")
+        return value.map(known -> metric.format(known) + " on the " + measuredOn + " set" + pairInterval(known))
                         .orElse("not measured")
                 + baselineLoss
                         .map(before -> "; " + metric.format(before) + " before training")
                         .orElse("");
+    }
+
+    private String pairInterval(double accuracy) {
+        if (pairs == 0) {
+            return "";
+        }
+        var interval = ConfidenceInterval.ofProportion((double) Math.round(2 * accuracy * pairs) / 2, (double) pairs);
+        return " (" + Report.count(pairs, "preference pair") + "; 95% interval "
+                + Metric.ACCURACY.format(interval.low()) + " to " + Metric.ACCURACY.format(interval.high()) + ")";
     }
 
     /** The result on the model card. */

@@ -3,6 +3,7 @@ package computer.autonet.service.train;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.folder.ModelMismatch;
+import computer.autonet.ml.model.llama.DpoFamily;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.SavedModel;
 import java.util.Map;
@@ -29,7 +30,8 @@ record PreprocessingCheck(SavedModel saved) {
             return;
         }
         Optional<String> field = firstDifference(
-                Preprocessing.from(derived.preprocessing()).toJson(),
+                Preprocessing.from(DpoFamily.withoutPreferences(derived).preprocessing())
+                        .toJson(),
                 Preprocessing.from(saved.preprocessing()).toJson(),
                 otherFile ? SPELLING : Set.of());
         if (field.isPresent() || !otherFile || !isSame(adopt(derived))) {
@@ -41,7 +43,10 @@ record PreprocessingCheck(SavedModel saved) {
     }
 
     private boolean isSame(SavedModel derived) {
-        return derived.manifest().preprocessing().equals(saved.manifest().preprocessing());
+        return DpoFamily.withoutPreferences(derived)
+                .manifest()
+                .preprocessing()
+                .equals(saved.manifest().preprocessing());
     }
 
     /** The model with the saved spellings. */

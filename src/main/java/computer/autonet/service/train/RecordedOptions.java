@@ -41,6 +41,7 @@ final class RecordedOptions {
             field(TrainOption.WEIGHT, String.class),
             field(TrainOption.CLASS_WEIGHT, ClassWeighting.class),
             field(TrainOption.EPOCHS, Integer.class),
+            field(TrainOption.BETA, Double.class),
             field(TrainOption.MODEL, String.class),
             field(TrainOption.LORA, Integer.class),
             list(TrainOption.LORA_TARGETS),

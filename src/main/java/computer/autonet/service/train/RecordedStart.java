@@ -2,6 +2,7 @@ package computer.autonet.service.train;
 
 import computer.autonet.ml.data.folder.ModelMismatch;
 import computer.autonet.ml.model.ClassWeights;
+import computer.autonet.ml.model.llama.DpoFamily;
 import computer.autonet.ml.model.trees.TreesFamily;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.BoostedFamily;
@@ -31,8 +32,10 @@ record RecordedStart(
                 initial.id().toString());
     }
 
-    /** This architecture with the weights of a seed, and with the schema, base and preprocessing that {@code derived} has from the data. */
-    SavedModel seeded(SavedModel derived, long seed) {
+    /** This architecture with the weights of a seed, and with the schema, base and preprocessing that {@code read} has from the data. */
+    SavedModel seeded(SavedModel read, long seed) {
+        // Without --base the trained folder stands in for the base, and its adapter was not the reference.
+        SavedModel derived = DpoFamily.withPretrainedReference(read);
         ModelManifest manifest = manifest(derived);
         ModelMismatch.requireEqual(
                 ClassWeights.of(derived.manifest())

@@ -178,9 +178,9 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
                 || (settings.has(TrainOption.WEIGHT)
                         && (settings.has(TrainOption.CLASS_WEIGHT) || settings.has(TrainOption.FROM)));
         return Stream.of(ReaderRevision.THIRD, ReaderRevision.SECOND)
-                .filter(revision -> revision == ReaderRevision.SECOND || changedAfterThird)
                 .filter(hasRuns)
                 .filter(revision -> !settings.has(TrainOption.ENVIRONMENT) && !importer.hasImages(path))
+                .filter(revision -> revision == ReaderRevision.SECOND || changedAfterThird || importer.isCorpus(path))
                 .toList();
     }
 

@@ -49,6 +49,7 @@ enum WorkSample implements Supplier<Map<String, Double>> {
     CONV_JEPA("conv-jepa"),
     LLAMA("llama"),
     GRPO("llama-grpo"),
+    DPO("llama-dpo"),
     TREES("trees");
 
     private static final int STEPS = 12;
@@ -81,7 +82,7 @@ enum WorkSample implements Supplier<Map<String, Double>> {
             case GRAPH -> SampleModel.GRAPH.design();
             case GRAPH_HEAD, GRAPH_HEAD_BEYOND_CACHE ->
                 new OnnxFamily().design(SampleModel.GRAPH.examples(8), SampleGraphs.allKernels(13, 4), "fc.*");
-            case JEPA, CONV_JEPA, LLAMA, GRPO ->
+            case JEPA, CONV_JEPA, LLAMA, GRPO, DPO ->
                 ((ReproducibleFamily) ModelFamily.named(family)).knownAnswer().design();
             case TREES -> {
                 var schema = new ExampleSchema(new ExampleSchema.Features(10, List.of(3)), new Classes(3));

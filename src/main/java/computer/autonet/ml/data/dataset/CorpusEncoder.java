@@ -1,8 +1,10 @@
 package computer.autonet.ml.data.dataset;
 
 import computer.autonet.base.Hash;
+import computer.autonet.ml.data.table.CorpusChat;
 import computer.autonet.ml.data.table.CorpusFile;
 import computer.autonet.ml.data.table.CorpusRecord;
+import computer.autonet.ml.data.table.ReplyRating;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
 import computer.autonet.ml.data.text.ChatTokenizer;
@@ -14,14 +16,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Cuts documents and chats into next-token examples (LLAMA-06). An example's label is its number of unscored predictions. */
+/** Cuts documents, chats and preference pairs into the examples of {@link ExampleSchema.NextToken} (LLAMA-06). */
 final class CorpusEncoder implements CorpusFile.Visitor {
-    private static final Pattern SPACE = Pattern.compile("[\\p{IsWhite_Space}\\x1c-\\x1f]+");
 
     private final ChatTokenizer tokenizer;
     private final Preprocessing.CorpusInput input;
@@ -30,6 +32,8 @@ final class CorpusEncoder implements CorpusFile.Visitor {
     private final int startTokens;
     private final Optional<TableFile> table;
     private final boolean legacy;
+    private final Set<ReplyRating> leftOut;
+    private final Map<String, LineTally> omissions = new TreeMap<>();
     private final LineTally truncated = new LineTally();
     private boolean readPlainText;
 
@@ -43,7 +47,9 @@ final class CorpusEncoder implements CorpusFile.Visitor {
             Preprocessing.CorpusInput input,
             Optional<TableFile> table,
             boolean legacy,
+            Set<ReplyRating> leftOut,
             Consumer<RawExample> sink) {
+        this.leftOut = leftOut;
         this.table = table;
         this.legacy = legacy;
         this.tokenizer = tokenizer;
@@ -67,17 +73,20 @@ final class CorpusEncoder implements CorpusFile.Visitor {
             Map<String, byte[]> files,
             Preprocessing.CorpusInput input,
             boolean legacy,
+            Set<ReplyRating> leftOut,
             Consumer<String> progress)
             implements ExampleSource {
         @Override
         public void forEach(Consumer<RawExample> sink) {
             try (var tokenizer = new ChatTokenizer(files, input.vocabulary())) {
-                var encoder = new CorpusEncoder(tokenizer, input, table, legacy, sink);
+                var encoder = new CorpusEncoder(tokenizer, input, table, legacy, leftOut, sink);
                 file.read(encoder);
                 if (encoder.readPlainText && tokenizer.ignoresStartTokenSetting()) {
                     progress.accept("note: plain text gets no start token, because tokenizer.json adds none;"
                             + " add_bos_token in tokenizer_config.json is ignored");
                 }
+                encoder.omissions.forEach((what, where) -> progress.accept("note: the model's chat template leaves out "
+                        + what + " in " + file.name() + " (" + where.lines() + ")"));
                 if (encoder.truncated.count() > 0) {
                     progress.accept("note: " + encoder.truncated.count() + " of the examples in " + file.name() + " ("
                             + encoder.truncated.lines() + ") were cut to " + input.maxTokens()
@@ -104,105 +113,142 @@ final class CorpusEncoder implements CorpusFile.Visitor {
 
     private void endWindow() {
         if (window.position() > 1) {
-            emit(Arrays.copyOf(window.array(), window.position()), 1);
+            emit(Arrays.copyOf(window.array(), window.position()), 0);
         }
         window.position(startTokens);
     }
 
     @Override
     public void record(CorpusRecord record) {
+        if (leftOut.contains(record.rating())) {
+            return;
+        }
         List<ChatTurn> turns = record.chat();
         line = record.line();
         row = table.map(known -> record.asRow(known.columns()));
-        prompts = turns.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Hash.digest(turns.stream()
-                        .filter(turn -> !turn.role().equals("assistant"))
-                        .map(ChatTurn::content)
-                        .collect(Collectors.joining("\0"))));
-        if (turns.isEmpty()) {
-            text(record.text(), true);
-        } else if (record.isPair() && turns.size() == 2 && !tokenizer.hasTemplate()) {
-            completion(turns.get(0).content(), turns.get(1).content());
-        } else {
-            chat(turns, record.place());
+        prompts = turns.isEmpty() ? Optional.empty() : Optional.of(promptHash(turns));
+        try {
+            if (!record.alternatives().isEmpty()) {
+                preference(
+                        sequence(record, record.alternatives().get(0)),
+                        sequence(record, record.alternatives().get(1)),
+                        record.alternatives().get(0).chat());
+            } else if (turns.isEmpty()) {
+                text(record.text(), true);
+            } else if (isCompletion(record, record.fullChat())) {
+                reply(
+                        tokenizer.encode(turns.get(0).content(), true),
+                        completion(turns.get(0).content(), turns.get(1).content()));
+            } else {
+                chat(record.fullChat());
+            }
+        } catch (GenerationException e) {
+            throw new GenerationException(e.reason(), record.place() + ": " + e.problem(), e.remedy());
         }
+    }
+
+    private boolean isCompletion(CorpusRecord record, CorpusChat chat) {
+        return record.isPair() && chat.size() == 2 && !tokenizer.hasTemplate();
     }
 
     /** The prompt is tokenized on its own, as it will be when the model generates. */
-    private void completion(String prompt, String completion) {
+    private int[] completion(String prompt, String completion) {
         readPlainText = true;
-        int[] start = tokenizer.encode(prompt, true);
         IntStream rest = IntStream.concat(
                 Arrays.stream(tokenizer.encode(completion, false)),
                 input.endTokens().stream().limit(1).mapToInt(Integer::intValue));
-        reply(start, IntStream.concat(Arrays.stream(start), rest).toArray());
+        return IntStream.concat(Arrays.stream(tokenizer.encode(prompt, true)), rest)
+                .toArray();
     }
 
-    private void chat(List<ChatTurn> turns, String place) {
-        try {
-            for (int i = 1; i < turns.size(); i++) {
-                if (turns.get(i).role().equals("assistant")) {
-                    if (!legacy) {
-                        requireWholeReply(turns.subList(0, i + 1));
-                    }
-                    reply(
-                            tokenizer.encodeChat(turns.subList(0, i), true),
-                            tokenizer.encodeChat(turns.subList(0, i + 1), false));
-                }
+    private ChatFormatter formatter(CorpusChat chat) {
+        return new ChatFormatter(tokenizer, chat, this::omit);
+    }
+
+    private void chat(CorpusChat chat) {
+        ChatFormatter formatter = formatter(chat);
+        for (int reply : chat.taughtReplies()) {
+            if (!legacy) {
+                formatter.requireWhole(reply);
             }
-        } catch (GenerationException e) {
-            throw new GenerationException(e.reason(), place + ": " + e.problem(), e.remedy());
+            reply(formatter.prompt(reply), formatter.through(reply));
         }
     }
 
-    /** Some templates drop the reasoning from a reply, or put it behind another prompt than generation uses. They may change spacing. */
-    private void requireWholeReply(List<ChatTurn> turns) {
-        int last = turns.size() - 1;
-        String prompt = tokenizer.renderChat(turns.subList(0, last), true).stripTrailing();
-        String whole = tokenizer.renderChat(turns, false);
-        if (!whole.startsWith(prompt)) {
-            throw unsuitableTemplate("does not append the reply to its prompt");
+    private int[] sequence(CorpusRecord record, CorpusRecord.Alternative side) {
+        CorpusChat chat = side.chat();
+        if (chat.size() == 0) {
+            return completion("", side.text());
         }
-        if (!withoutSpace(whole.substring(prompt.length()))
-                .contains(withoutSpace(turns.get(last).content()))) {
-            throw unsuitableTemplate("leaves out part of the reply, such as its reasoning");
+        if (isCompletion(record, chat)) {
+            return completion(chat.turns().get(0).content(), chat.turns().get(1).content());
         }
+        ChatFormatter formatter = formatter(chat);
+        int last = chat.replies().max().orElseThrow();
+        formatter.requireWhole(last);
+        return formatter.through(last);
     }
 
-    private static String withoutSpace(String text) {
-        return SPACE.matcher(text).replaceAll("");
+    /** LLAMA-20: both sequences lose the same start, and pairs with one prompt stay on one side of the split. */
+    private void preference(int[] preferred, int[] rejected, CorpusChat chat) {
+        int shared = Arrays.mismatch(preferred, rejected);
+        if (shared < 0) {
+            omit("all that tells a pair's replies apart");
+            return;
+        }
+        prompts = Optional.of(
+                chat.size() > 0
+                        ? promptHash(chat.turns())
+                        : Hash.digest(
+                                Arrays.toString(shared > startTokens ? Arrays.copyOf(preferred, shared) : preferred)));
+        int from = firstKept(Math.max(preferred.length, rejected.length), shared);
+        int[] first = cut(preferred, from);
+        int[] both = IntStream.concat(Arrays.stream(first), Arrays.stream(cut(rejected, from)))
+                .toArray();
+        emit(both, first.length - both.length / 2);
     }
 
-    private static GenerationException unsuitableTemplate(String problem) {
-        return new GenerationException(
-                GenerationException.Reason.MODEL_UNSUPPORTED,
-                "the model's chat template " + problem,
-                "put a chat_template.jinja for training into a copy of the model's folder, or train on plain text");
+    private void omit(String what) {
+        omissions.computeIfAbsent(what, key -> new LineTally()).add(line);
     }
 
-    /** An example that is too long loses the start of its prompt, down to half the window, and then the end of its reply. */
+    private static Hash promptHash(List<ChatTurn> turns) {
+        return Hash.digest(turns.stream()
+                .filter(turn -> !turn.role().equals("assistant"))
+                .map(ChatTurn::content)
+                .collect(Collectors.joining("\0")));
+    }
+
     private void reply(int[] prompt, int[] whole) {
         int first = Arrays.mismatch(prompt, whole);
         if (first < 1 || first == whole.length) {
-            throw unsuitableTemplate("does not append the reply to its prompt");
+            throw ChatFormatter.unsuitable("does not append the reply to its prompt");
         }
-        int limit = window.capacity();
-        int from = Math.max(0, Math.min(whole.length - limit, first - limit / 2));
-        int[] kept = Arrays.copyOfRange(whole, from, Math.min(whole.length, from + limit));
-        // Models rely on their start token, so it survives the cut.
-        kept[0] = whole[0];
-        if (whole.length > limit) {
-            truncated.add(line);
-        }
-        emit(kept, first - from);
+        int from = firstKept(whole.length, first);
+        emit(cut(whole, from), first - from - 1);
     }
 
-    private void emit(int[] ids, int firstScored) {
+    /** An example that is too long loses the start of its prompt, down to half the window, and then the end of its reply. */
+    private int firstKept(int length, int promptLength) {
+        int limit = window.capacity();
+        if (length > limit) {
+            truncated.add(line);
+        }
+        return Math.max(0, Math.min(length - limit, promptLength - limit / 2));
+    }
+
+    private int[] cut(int[] whole, int from) {
+        int[] kept = Arrays.copyOfRange(whole, from, Math.min(whole.length, from + window.capacity()));
+        // Models rely on their start token, so it survives the cut.
+        kept[0] = whole[0];
+        return kept;
+    }
+
+    private void emit(int[] ids, int label) {
         ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES * ids.length);
         bytes.asIntBuffer().put(ids);
-        var example = new RawExample(
-                line == 0 ? "" : Long.toString(line), () -> "", Integer.toString(firstScored - 1), bytes.array());
+        var example =
+                new RawExample(line == 0 ? "" : Long.toString(line), () -> "", Integer.toString(label), bytes.array());
         RawExample located = row.map(example::from).orElse(example);
         sink.accept(prompts.map(located::within).orElse(located));
     }

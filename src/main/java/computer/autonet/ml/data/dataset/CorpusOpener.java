@@ -3,7 +3,11 @@ package computer.autonet.ml.data.dataset;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.table.CorpusFile;
+import computer.autonet.ml.model.llama.DpoFamily;
+import computer.autonet.port.training.ExampleSchema;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,7 +27,30 @@ record CorpusOpener(ReadOptions options, Optional<String> splitColumn, Consumer<
                     "the model reads at most " + context + " tokens",
                     "lower --max-tokens");
         }
-        return analysis(path, file, profile, Preprocessing.CorpusInput.files(model, maxTokens));
+        return analysis(path, file, profile, withObjective(Preprocessing.CorpusInput.files(model, maxTokens), profile));
+    }
+
+    /** Opens the data of a new training that starts from a model with these files. */
+    DataAnalysis continueWith(Path path, DataPath data, Map<String, byte[]> files) {
+        CorpusFile file = file(data);
+        CorpusProfile profile = profile(file);
+        return analysis(path, file, profile, withObjective(files, profile));
+    }
+
+    private static Map<String, byte[]> withObjective(Map<String, byte[]> files, CorpusProfile profile) {
+        if (!profile.hasPairs()) {
+            return files;
+        }
+        int limit = ExampleSchema.MAX_TOKENS / 2;
+        if (((Preprocessing.CorpusInput) Preprocessing.from(files).input()).maxTokens() > limit) {
+            throw new DataException(
+                    DataException.Reason.OPTIONS_INVALID,
+                    "each side of a preference pair has at most " + limit + " tokens",
+                    "lower --max-tokens, also for a model of --from");
+        }
+        Map<String, byte[]> marked = new HashMap<>(files);
+        marked.put(DpoFamily.PAIRS_FILE, "{\"objective\":\"dpo\"}".getBytes(StandardCharsets.UTF_8));
+        return marked;
     }
 
     DataAnalysis open(Path path, DataPath data, Map<String, byte[]> files, SourceOpener.Purpose purpose) {
@@ -52,7 +79,7 @@ record CorpusOpener(ReadOptions options, Optional<String> splitColumn, Consumer<
     }
 
     private CorpusProfile profile(CorpusFile file) {
-        var profile = new CorpusProfile(file);
+        var profile = CorpusProfile.of(file);
         profile.notes().forEach(note -> progress.accept("note: " + file.name() + ": " + note));
         return profile;
     }
@@ -79,11 +106,26 @@ record CorpusOpener(ReadOptions options, Optional<String> splitColumn, Consumer<
     }
 
     private DataAnalysis analysis(Path path, CorpusFile file, CorpusProfile profile, Map<String, byte[]> files) {
+        if (profile.hasPairs() != files.containsKey(DpoFamily.PAIRS_FILE)) {
+            throw new DataException(
+                    DataException.Reason.DATA_MISMATCH,
+                    file.name()
+                            + (profile.hasPairs()
+                                    ? " has preference pairs, and this training learns from text or chats"
+                                    : " has no preference pairs, from which this training learns"),
+                    "give data of the same kind as the training's");
+        }
         var input = (Preprocessing.CorpusInput) Preprocessing.from(files).input();
         return new DataAnalysis(
                 path,
                 new CorpusEncoder.Source(
-                        file, splitColumn.flatMap(column -> file.asTable()), files, input, options.legacy(), progress),
+                        file,
+                        splitColumn.flatMap(column -> file.asTable()),
+                        files,
+                        input,
+                        options.legacy(),
+                        profile.leftOut(),
+                        progress),
                 files,
                 profile.summary(input.maxTokens()));
     }

@@ -4,11 +4,14 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.CorpusFile;
 import computer.autonet.ml.data.table.CorpusRecord;
+import computer.autonet.ml.data.table.ReplyRating;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 
 /** Checks a whole corpus and counts its content, which needs no model. */
@@ -25,17 +28,56 @@ final class CorpusProfile implements CorpusFile.Visitor {
     private final Map<String, LineTally> unread = new LinkedHashMap<>();
     private final LineTally empty = new LineTally();
     private final LineTally unprompted = new LineTally();
+    private final LineTally bad = new LineTally();
+    private final LineTally unweighted = new LineTally();
+    private final LineTally pairs = new LineTally();
+    private final LineTally unpaired = new LineTally();
+    private final Set<ReplyRating> ratings = EnumSet.noneOf(ReplyRating.class);
+    private final Set<ReplyRating> leftOut;
     private long records;
     private long documents;
     private long characters;
     private long chats;
 
-    CorpusProfile(CorpusFile file) {
+    private CorpusProfile(CorpusFile file, Set<ReplyRating> leftOut) {
+        this.leftOut = leftOut;
         file.read(this);
-        if (characters + chats == 0) {
+    }
+
+    /** Only the whole file shows whether a label of 0 is a rating, so such a file is read twice. */
+    static CorpusProfile of(CorpusFile file) {
+        var profile = new CorpusProfile(file, Set.of(ReplyRating.BAD));
+        if (profile.ratings.containsAll(Set.of(ReplyRating.LOW, ReplyRating.GOOD))
+                && !profile.ratings.contains(ReplyRating.OTHER)) {
+            profile = new CorpusProfile(file, Set.of(ReplyRating.BAD, ReplyRating.LOW));
+        }
+        profile.requireUsable(file);
+        return profile;
+    }
+
+    /** The ratings of the records that are not learned. */
+    Set<ReplyRating> leftOut() {
+        return leftOut;
+    }
+
+    boolean hasPairs() {
+        return pairs.count() > 0;
+    }
+
+    private void requireUsable(CorpusFile file) {
+        if (hasPairs() && characters + chats > 0) {
+            throw DataException.malformed(
+                    file.name() + " mixes preference pairs (" + pairs.lines() + ") with other records ("
+                            + unpaired.lines() + ")",
+                    "train on the others first, and then on the pairs with --from");
+        }
+        if (!hasPairs() && characters + chats == 0) {
             throw new DataException(
                     DataException.Reason.DATASET_TOO_SMALL,
-                    file.name() + " has no text",
+                    file.name() + " has no text"
+                            + (bad.count() + unweighted.count() > 0
+                                    ? " apart from replies that are marked as bad"
+                                    : ""),
                     "give plain text, or chats as JSON Lines");
         }
     }
@@ -51,11 +93,21 @@ final class CorpusProfile implements CorpusFile.Visitor {
         records++;
         record.fields()
                 .forEach((name, isRead) -> tally(isRead ? read : unread, name).add(record.line()));
-        if (!record.chat().isEmpty()) {
-            chats++;
+        ratings.add(record.rating());
+        if (!record.alternatives().isEmpty()) {
+            pairs.add(record.line());
+        } else if (leftOut.contains(record.rating())) {
+            bad.add(record.line());
+        } else if (!record.chat().isEmpty()) {
+            unpaired.add(record.line());
+            chats += record.fullChat().taughtReplies().length > 0 ? 1 : 0;
+            if (record.fullChat().hasUntaughtReplies()) {
+                unweighted.add(record.line());
+            }
         } else if (record.text().isEmpty()) {
             empty.add(record.line());
         } else {
+            unpaired.add(record.line());
             text(record.text(), true);
             if (record.isPair()) {
                 unprompted.add(record.line());
@@ -75,7 +127,20 @@ final class CorpusProfile implements CorpusFile.Visitor {
             notes.add("fields that are not learned: " + Cells.list(unread.keySet()));
         }
         if (empty.count() > 0) {
-            notes.add(empty.outOf(records, "records") + " have no text or reply, and are left out");
+            notes.add(empty.outOf(records, "records")
+                    + (hasPairs() ? " lack two different replies" : " have no text or reply") + ", and are left out");
+        }
+        if (bad.count() > 0) {
+            notes.add(
+                    bad.outOf(records, "records")
+                            + " have a label that marks the reply as bad, and are left out; rename the field if it means something else");
+        }
+        if (ratings.contains(ReplyRating.LOW) && !leftOut.contains(ReplyRating.LOW)) {
+            notes.add(
+                    "the labels do not look like ratings, so replies with 0, -1 or no are learned; label a bad reply false");
+        }
+        if (unweighted.count() > 0) {
+            notes.add(unweighted.outOf(records, "records") + " have replies of weight 0, which are only context");
         }
         if (unprompted.count() > 0) {
             notes.add(
@@ -86,7 +151,7 @@ final class CorpusProfile implements CorpusFile.Visitor {
 
     /** Text fills every window, but a short chat costs only its own length. */
     int defaultMaxTokens() {
-        return chats > 0 ? CHAT_TOKENS : TEXT_TOKENS;
+        return chats > 0 || hasPairs() ? CHAT_TOKENS : TEXT_TOKENS;
     }
 
     DataSummary summary(int maxTokens) {
@@ -107,6 +172,17 @@ final class CorpusProfile implements CorpusFile.Visitor {
                     chats,
                     chats == 1 ? "chat" : "chats",
                     maxTokens));
+        }
+        if (hasPairs()) {
+            parts.add(String.format(
+                    Locale.ROOT,
+                    "%,d preference %s for DPO, with up to %d tokens for the prompt and either reply",
+                    pairs.count(),
+                    pairs.count() == 1 ? "pair" : "pairs",
+                    maxTokens));
+        }
+        if (bad.count() > 0) {
+            parts.add(bad.outOf(records, "records") + " marked as bad and left out");
         }
         if (empty.count() > 0) {
             parts.add(empty.outOf(records, "records") + " without text or reply left out");

@@ -192,6 +192,14 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
         return sources.open(path, preprocessing, SourceOpener.Purpose.TRAINING);
     }
 
+    /** The same for a new training that starts from that model. A language model may go on with preference pairs. */
+    public DataAnalysis analyzeToContinue(Path path, Map<String, byte[]> preprocessing) {
+        return options().revision().isAtLeast(ReaderRevision.FOURTH)
+                        && Preprocessing.from(preprocessing).input() instanceof Preprocessing.CorpusInput
+                ? sources.continueCorpus(path, preprocessing)
+                : analyze(path, preprocessing);
+    }
+
     /** Infers the preprocessing for a new self-supervised model. Subfolders and labels mean nothing. */
     public DataAnalysis analyzeUnlabelled(Path path) {
         return sources.inferUnlabelled(path);

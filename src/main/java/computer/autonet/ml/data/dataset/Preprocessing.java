@@ -17,6 +17,7 @@ import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.image.Resampling;
 import computer.autonet.ml.data.image.SampleRange;
 import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.model.llama.DpoFamily;
 import computer.autonet.port.training.Distribution;
 import computer.autonet.port.training.ExampleSchema;
 import java.nio.ByteBuffer;
@@ -375,6 +376,7 @@ public record Preprocessing(
     @JsonSubTypes({
         @JsonSubTypes.Type(value = ClassTarget.class, name = "classification"),
         @JsonSubTypes.Type(value = NextTokenTarget.class, name = "generation"),
+        @JsonSubTypes.Type(value = PreferenceTarget.class, name = "preference"),
         @JsonSubTypes.Type(value = NoTarget.class, name = "embedding"),
         @JsonSubTypes.Type(value = NumberTarget.class, name = "regression", names = PreprocessingJson.LOG_REGRESSION),
         @JsonSubTypes.Type(value = TagTarget.class, name = "tags")
@@ -453,6 +455,19 @@ public record Preprocessing(
         }
     }
 
+    /** An example is a preferred and a rejected text. Only a running training has this target, and no saved model. */
+    public record PreferenceTarget() implements TargetEncoding {
+        @Override
+        public String column() {
+            return "";
+        }
+
+        @Override
+        public ExampleSchema.NextToken schema() {
+            return new ExampleSchema.NextToken(true);
+        }
+    }
+
     /**
      * Which of {@code tags} a cell lists.
      *
@@ -494,6 +509,10 @@ public record Preprocessing(
     }
 
     public ExampleSchema schema() {
+        if (target instanceof PreferenceTarget && input instanceof CorpusInput corpus) {
+            return new ExampleSchema(
+                    new ExampleSchema.Tokens(corpus.vocabulary(), 2 * corpus.maxTokens()), target.schema());
+        }
         return new ExampleSchema(input.schema(), target.schema());
     }
 
@@ -502,7 +521,7 @@ public record Preprocessing(
         if (target instanceof TagTarget) {
             return LearningTask.TAGS;
         }
-        if (target instanceof NextTokenTarget) {
+        if (target instanceof NextTokenTarget || target instanceof PreferenceTarget) {
             return LearningTask.GENERATION;
         }
         if (target instanceof NoTarget) {
@@ -559,7 +578,10 @@ public record Preprocessing(
 
     /** Reads it from a manifest's preprocessing files, which may come from a stranger. */
     public static Preprocessing from(Map<String, byte[]> files) {
-        return PreprocessingJson.read(files.getOrDefault(FILE, new byte[0]));
+        Preprocessing stored = PreprocessingJson.read(files.getOrDefault(FILE, new byte[0]));
+        return files.containsKey(DpoFamily.PAIRS_FILE)
+                ? new Preprocessing(stored.input(), new PreferenceTarget())
+                : stored;
     }
 
     static Map<String, Integer> indexOf(List<String> values) {

@@ -280,6 +280,10 @@ final class SourceOpener {
         return corpora().infer(path, resolve(path), pretrained);
     }
 
+    DataAnalysis continueCorpus(Path path, Map<String, byte[]> files) {
+        return corpora().continueWith(path, resolve(path), files);
+    }
+
     private void refuseEmbeddings() {
         refuseIf(
                 options.task().equals(Optional.of(LearningTask.EMBEDDING)),

@@ -27,8 +27,7 @@ public final class CorpusFile {
     private static final Pattern JSON_START = Pattern.compile("\\s*+(\\[\\s*+)?\\{\\s*+[\"'}]");
 
     /** Records below a comment or a code fence must be refused as JSON, not learned as text. */
-    private static final Pattern JSON_BELOW_TITLE = Pattern.compile(
-            "(.*+\\n){1,3}\\s*+\\{\\s*+\"(?i:" + String.join("|", CorpusRecord.FIELDS) + "|id|system)\"");
+    private static final String JSON_BELOW_TITLE = "(.*+\\n){1,3}\\s*+\\{\\s*+\"(?i:%s|id|system)\"";
 
     /** Plain text is tokenized in pieces of about this many characters. */
     private static final int PIECE_CHARS = 1 << 16;
@@ -52,14 +51,18 @@ public final class CorpusFile {
         this.column = column;
         if (column.isPresent() || !file.isText()) {
             isJson = false;
-            table = Optional.of(TableFile.open(file, column.map(List::of).orElse(CorpusRecord.FIELDS)));
+            table = Optional.of(TableFile.open(file, column.map(List::of).orElse(CorpusRecord.headerNames(file))));
             return;
         }
         try {
             String sample = TableFile.sample(file);
             boolean legacy = file.options().legacy();
             isJson = JSON_START.matcher(sample).lookingAt()
-                    || (!legacy && JSON_BELOW_TITLE.matcher(sample).lookingAt());
+                    || (!legacy
+                            && Pattern.compile(JSON_BELOW_TITLE.replace(
+                                            "%s", String.join("|", CorpusRecord.headerNames(file))))
+                                    .matcher(sample)
+                                    .lookingAt());
             table = isJson || legacy ? Optional.empty() : CorpusTables.open(file, sample);
         } catch (IOException e) {
             throw DataException.unreadable(name(), e);
@@ -78,11 +81,12 @@ public final class CorpusFile {
     /** False for a table that may as well have a label to predict. */
     public boolean isUnmistakable() {
         // Unless its lists are expected, a file with one chat is read as an envelope around rows of messages.
-        List<String> lists =
-                CorpusRecord.FIELDS.stream().map(field -> field + ".0").toList();
+        List<String> lists = CorpusRecord.headerNames(file).stream()
+                .map(field -> field + ".0")
+                .toList();
         return (isJson ? Optional.of(TableFile.open(file, lists)) : table)
-                .map(rows -> CorpusRecord.namesCorpus(
-                        rows.columns().stream().map(Cells::columnKey).toList()))
+                .map(rows -> rows.columns().stream().map(Cells::columnKey).toList())
+                .map(keys -> CorpusRecord.namesCorpus(keys) || CorpusRecord.namesPreference(keys, file))
                 .orElseGet(() -> CorpusTables.regularColumns(file).size() < 2);
     }
 
@@ -115,7 +119,10 @@ public final class CorpusFile {
             rows.forEach(row -> visitor.record(CorpusRecord.of(rows, row, index)));
         } else {
             List<String> keys = rows.columns().stream().map(Cells::columnKey).toList();
-            if (file.isText() && !CorpusRecord.namesPair(keys) && !keys.contains("text")) {
+            if (file.isText()
+                    && !CorpusRecord.namesPair(keys)
+                    && !CorpusRecord.namesPreference(keys, file)
+                    && !keys.contains("text")) {
                 throw new DataException(
                         DataException.Reason.OPTIONS_INVALID,
                         name() + " is a table with the columns " + Cells.list(rows.columns()),

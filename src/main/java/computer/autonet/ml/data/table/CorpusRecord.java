@@ -5,24 +5,22 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
-import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.port.language.ChatTurn;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One record of a corpus: a chat, a prompt with its reply, or a document (LLAMA-06). It keeps track of the fields it reads. */
+/** One record of a corpus: a chat, a prompt with its reply, a preference pair, or a document (LLAMA-06). It keeps track of the fields it reads. */
 public final class CorpusRecord {
     static final String REMEDY =
             "write one object per line, such as {\"messages\": [{\"role\": \"user\", \"content\": \"...\"}, {\"role\": \"assistant\", \"content\": \"...\"}]},"
@@ -34,49 +32,35 @@ public final class CorpusRecord {
     private static final String TEXT = "text";
 
     /** The names by which a record is recognized. */
-    static final List<String> FIELDS = Stream.of(CHATS, PROMPTS, REPLIES, List.of(TEXT))
+    private static final List<String> FIELDS = Stream.of(CHATS, PROMPTS, REPLIES, List.of(TEXT))
             .flatMap(List::stream)
             .toList();
 
-    private static final String SYSTEM = "system";
-    private static final String USER = "user";
-    private static final String ASSISTANT = "assistant";
-    private static final List<String> ROLES = List.of(SYSTEM, USER, ASSISTANT);
-    private static final Map<String, String> ROLE_ALIASES = Map.of(
-            "developer",
-            SYSTEM,
-            "human",
-            USER,
-            "gpt",
-            ASSISTANT,
-            "chatgpt",
-            ASSISTANT,
-            "bard",
-            ASSISTANT,
-            "bing",
-            ASSISTANT,
-            "bot",
-            ASSISTANT,
-            "model",
-            ASSISTANT);
+    /** The names of a preferred and a rejected reply, in TRL's format and in OpenAI's. */
+    private static final List<List<String>> PREFERENCES =
+            List.of(List.of("chosen", "rejected"), List.of("preferred_output", "non_preferred_output"));
 
-    /** Each reply is tokenized with all that precedes it, so the work is quadratic. */
-    private static final int MAX_MESSAGES = 256;
+    /** One side of a preference pair: a chat, or else a text that includes its prompt. */
+    public record Alternative(CorpusChat chat, String text) {}
 
     private final JsonNode record;
     private final String place;
     private final long line;
     private final Map<String, String> spellings = new HashMap<>();
     private final Map<String, Boolean> fields = new LinkedHashMap<>();
-    private final List<ChatTurn> turns = new ArrayList<>();
+    private final ReaderRevision revision;
+    private final CorpusChat chat;
+    private List<Alternative> alternatives = List.of();
+    private ReplyRating rating = ReplyRating.NONE;
     private String text = "";
     private boolean pair;
-    private ReaderRevision revision = ReaderRevision.THIRD;
 
-    private CorpusRecord(JsonNode record, String file, long line) {
+    private CorpusRecord(JsonNode record, String file, long line, ReaderRevision revision) {
         this.record = record;
         this.place = file + ", line " + line;
         this.line = line;
+        this.revision = revision;
+        this.chat = new CorpusChat(place, readsFeedback(revision));
         for (var field : record.properties()) {
             spellings.putIfAbsent(Cells.columnKey(field.getKey()), field.getKey());
             if (!field.getValue().isNull()) {
@@ -87,8 +71,7 @@ public final class CorpusRecord {
 
     /** Recognizes the record by its fields. A legacy reading knows only messages and text. */
     static CorpusRecord of(JsonNode record, DataFile file, long line) {
-        var parsed = new CorpusRecord(record, file.name(), line);
-        parsed.revision = file.options().revision();
+        var parsed = new CorpusRecord(record, file.name(), line, file.options().revision());
         parsed.parse(file.options().legacy());
         return parsed;
     }
@@ -98,10 +81,30 @@ public final class CorpusRecord {
         ObjectNode record = JsonNodeFactory.instance.objectNode();
         IntStream.range(0, table.columns().size())
                 .forEach(i -> record.put(table.columns().get(i), row.cell(i)));
-        var parsed = new CorpusRecord(record, table.name(), row.line());
+        var parsed = new CorpusRecord(record, table.name(), row.line(), ReaderRevision.THIRD);
         parsed.fields.put(table.columns().get(column), true);
         parsed.text = row.cell(column);
         return parsed;
+    }
+
+    /** Whether this reader knows tools, ratings and preferences. */
+    private static boolean readsFeedback(ReaderRevision revision) {
+        return revision.isAtLeast(ReaderRevision.FOURTH);
+    }
+
+    /** The names by which this file's header is found. */
+    static List<String> headerNames(DataFile file) {
+        return readsFeedback(file.options().revision())
+                ? Stream.concat(FIELDS.stream(), PREFERENCES.stream().flatMap(List::stream))
+                        .toList()
+                : FIELDS;
+    }
+
+    /** Whether these keys, which may be flattened, name a preferred and a rejected reply. */
+    static boolean namesPreference(List<String> keys, DataFile file) {
+        List<String> outer =
+                keys.stream().map(key -> key.replaceFirst("\\..*", "")).toList();
+        return readsFeedback(file.options().revision()) && PREFERENCES.stream().anyMatch(outer::containsAll);
     }
 
     static boolean namesPair(Collection<String> keys) {
@@ -131,7 +134,21 @@ public final class CorpusRecord {
 
     /** Empty unless the record has a reply to learn from. */
     public List<ChatTurn> chat() {
-        return hasReply() ? List.copyOf(turns) : List.of();
+        return hasReply(chat) ? chat.turns() : List.of();
+    }
+
+    /** The {@link #chat} with its tools, calls and weights. */
+    public CorpusChat fullChat() {
+        return chat;
+    }
+
+    /** The preferred and the rejected side; empty unless the record is a preference pair with two different replies. */
+    public List<Alternative> alternatives() {
+        return alternatives;
+    }
+
+    public ReplyRating rating() {
+        return rating;
     }
 
     /** Empty unless the record is a document. */
@@ -157,13 +174,19 @@ public final class CorpusRecord {
     }
 
     private void parse(boolean legacy) {
-        Optional<String> chat = (legacy ? CHATS.subList(0, 1) : CHATS)
+        Optional<String> list = (legacy ? CHATS.subList(0, 1) : CHATS)
                 .stream().filter(key -> get(key).isArray()).findFirst();
-        if (chat.isPresent()) {
-            addMessages(chat.get());
+        Optional<List<String>> preference =
+                PREFERENCES.stream().filter(this::holdsPreference).findFirst();
+        if (preference.isPresent()) {
+            addPreference(preference.get(), list);
+            return;
+        }
+        if (list.isPresent()) {
+            addMessages(chat, list.get());
             // ShareGPT collections routinely contain unanswered chats.
             require(
-                    hasReply() || !chat.get().equals("messages"),
+                    hasReply(chat) || !list.get().equals("messages"),
                     "the chat has no reply of the assistant to learn from");
         } else if (!legacy && namesPair(spellings.keySet()) && !isAnnotatedText()) {
             addPair();
@@ -174,12 +197,102 @@ public final class CorpusRecord {
                             + (fields.isEmpty() ? "" : " among " + Cells.list(fields.keySet())));
             text = string(TEXT);
         }
-        if (!legacy && hasReply() && !turns.get(0).role().equals(SYSTEM)) {
-            first(List.of(SYSTEM, "system_prompt"))
+        if (!legacy && hasReply(chat)) {
+            addSystemAndTools(chat);
+        }
+        if (readsFeedback(revision) && (pair || hasReply(chat))) {
+            first(List.of("label", "kto_tag")).ifPresent(key -> {
+                rating = ReplyRating.of(get(key).asText(""));
+                fields.replace(spelling(key), rating != ReplyRating.OTHER && get(key).isValueNode());
+            });
+        }
+    }
+
+    private void addSystemAndTools(CorpusChat target) {
+        if (!target.hasRole(0, CorpusChat.SYSTEM)) {
+            first(List.of("system", "system_prompt"))
                     .filter(key -> get(key).isTextual())
                     .map(this::string)
                     .filter(system -> !system.isBlank())
-                    .ifPresent(system -> turns.add(0, new ChatTurn(SYSTEM, system)));
+                    .ifPresent(target::startWith);
+        }
+        if (readsFeedback(revision)) {
+            first(List.of("tools", "functions"))
+                    .ifPresent(key -> fields.replace(spelling(key), target.offer(get(key))));
+        }
+    }
+
+    /** Beside a reply or a text, fields with these names may be empty, or hold flags or counts. */
+    private boolean holdsPreference(List<String> names) {
+        if (!readsFeedback(revision) || !spellings.keySet().containsAll(names)) {
+            return false;
+        }
+        return Stream.of(CHATS, REPLIES, List.of(TEXT)).flatMap(List::stream).noneMatch(spellings::containsKey)
+                || names.stream()
+                        .map(this::get)
+                        .anyMatch(value -> !value.isEmpty() || !value.asText("").matches("(?i)true|false|[\\d.\\s]*"));
+    }
+
+    private void addPreference(List<String> names, Optional<String> list) {
+        List<Alternative> sides =
+                names.stream().map(name -> alternative(name, list)).toList();
+        if (sides.stream().anyMatch(side -> side.chat.size() == 0 && side.text.isBlank())) {
+            return;
+        }
+        CorpusChat preferred = sides.get(0).chat;
+        CorpusChat rejected = sides.get(1).chat;
+        int shared = Arrays.mismatch(
+                preferred.messages(preferred.size()).valueStream().toArray(),
+                rejected.messages(rejected.size()).valueStream().toArray());
+        require(
+                shared < 0
+                        || (shared > 0
+                                && preferred.hasRole(shared, CorpusChat.ASSISTANT)
+                                && rejected.hasRole(shared, CorpusChat.ASSISTANT)),
+                Cells.list(names) + " are not replies of the assistant to the same prompt");
+        if (shared > 0 || !sides.get(0).text.equals(sides.get(1).text)) {
+            alternatives = sides;
+        }
+    }
+
+    private Alternative alternative(String name, Optional<String> list) {
+        var side = new CorpusChat(place, true);
+        JsonNode reply = read(name);
+        if (reply.isEmpty() && reply.asText("").isBlank()) {
+            return new Alternative(side, "");
+        }
+        if (reply.isArray() && !CorpusChat.role(reply.path(0)).equals(CorpusChat.ASSISTANT)) {
+            // The side is a whole chat, and so repeats the prompt.
+            fields.replace(spelling("prompt"), true);
+        } else {
+            addPrompt(side, list);
+        }
+        if (reply.isContainerNode()) {
+            addMessages(side, name);
+        } else if (side.size() == 0) {
+            return new Alternative(side, string(name));
+        } else {
+            side.add(CorpusChat.ASSISTANT, string(name));
+        }
+        addSystemAndTools(side);
+        return new Alternative(side, "");
+    }
+
+    private void addPrompt(CorpusChat target, Optional<String> list) {
+        Optional<String> prompt = first(PROMPTS).filter(key -> !get(key).isNull());
+        Optional<String> messages = prompt.filter(key -> get(key).isArray())
+                .or(() -> list.filter(key -> prompt.isEmpty()
+                        || !CorpusChat.role(get(key).path(get(key).size() - 1)).equals(CorpusChat.ASSISTANT)));
+        if (get("input").has("messages")) {
+            addMessages(target, "input.messages", read("input").path("messages"));
+            require(target.offer(get("input").path("tools")), "a tool has no name");
+        } else if (messages.isPresent()) {
+            addMessages(target, messages.get());
+        } else {
+            pair = true;
+            prompt.map(this::question)
+                    .filter(question -> !question.isEmpty())
+                    .ifPresent(question -> addQuestion(target, question));
         }
     }
 
@@ -194,24 +307,20 @@ public final class CorpusRecord {
                                 .anyMatch(JsonNode::isContainerNode));
     }
 
-    private boolean hasReply() {
-        return turns.stream().skip(1).anyMatch(turn -> turn.role().equals(ASSISTANT));
+    private static boolean hasReply(CorpusChat chat) {
+        return chat.replies().findAny().isPresent();
     }
 
     private void addPair() {
         String prompt = first(PROMPTS).orElseThrow();
         String reply = first(REPLIES).orElseThrow();
         if (get(prompt).isArray() && get(reply).isArray()) {
-            addMessages(prompt);
-            addMessages(reply);
+            addMessages(chat, prompt);
+            addMessages(chat, reply);
             return;
         }
         pair = true;
-        String question = Stream.of(prompt, "input", "context")
-                .distinct()
-                .map(this::string)
-                .filter(part -> !part.isBlank())
-                .collect(Collectors.joining("\n\n"));
+        String question = question(prompt);
         String answer = string(reply);
         if (answer.isBlank()) {
             return;
@@ -220,50 +329,41 @@ public final class CorpusRecord {
             text = answer;
             return;
         }
+        addQuestion(chat, question);
+        chat.add(CorpusChat.ASSISTANT, answer);
+    }
+
+    private String question(String prompt) {
+        return Stream.of(prompt, "input", "context")
+                .distinct()
+                .map(this::string)
+                .filter(part -> !part.isBlank())
+                .collect(Collectors.joining("\n\n"));
+    }
+
+    private void addQuestion(CorpusChat target, String question) {
         if (get("history").isArray()) {
-            requireRoom(2 * get("history").size() + 2);
             for (JsonNode exchange : read("history")) {
                 require(
                         exchange.size() == 2
                                 && exchange.path(0).isTextual()
                                 && exchange.path(1).isTextual(),
                         "an entry of \"history\" is not a list of a prompt and its reply");
-                addExchange(exchange.path(0).asText(), exchange.path(1).asText());
+                target.add(CorpusChat.USER, exchange.path(0).asText());
+                target.add(CorpusChat.ASSISTANT, exchange.path(1).asText());
             }
         }
-        addExchange(question, answer);
+        target.add(CorpusChat.USER, question);
     }
 
-    private void addExchange(String question, String answer) {
-        turns.add(new ChatTurn(USER, question));
-        turns.add(new ChatTurn(ASSISTANT, answer));
+    private void addMessages(CorpusChat target, String key) {
+        addMessages(target, key, read(key));
     }
 
-    private void addMessages(String key) {
-        requireRoom(get(key).size());
-        read(key).forEach(message -> turns.add(turn(message, key)));
-    }
-
-    private ChatTurn turn(JsonNode message, String list) {
-        String roleField = message.has("role") ? "role" : "from";
-        String contentField = message.has("content") ? "content" : "value";
-        String speaker = message.path(roleField).asText().strip().toLowerCase(Locale.ROOT);
-        String role = ROLE_ALIASES.getOrDefault(speaker, speaker);
-        require(ROLES.contains(role), "the role " + Cells.quote(role) + " is not one of " + Cells.list(ROLES));
-        require(message.path("tool_calls").isEmpty(), "tool calls are not supported");
-        require(message.path("weight").asDouble(1) == 1, "message weights are not supported");
-        JsonNode content = message.path(contentField);
-        List<JsonNode> parts = content.isArray()
-                ? content.valueStream().map(part -> part.path(TEXT)).toList()
-                : List.of(content);
-        require(parts.stream().allMatch(JsonNode::isTextual), "the content of a message is not text");
-        for (var field : message.properties()) {
-            if (!field.getValue().isNull()
-                    && !List.of(roleField, contentField, "tool_calls", "weight").contains(field.getKey())) {
-                fields.put(list + "." + field.getKey(), false);
-            }
-        }
-        return new ChatTurn(role, parts.stream().map(JsonNode::asText).collect(Collectors.joining("\n")));
+    private void addMessages(CorpusChat target, String key, JsonNode messages) {
+        target.requireRoom(messages.isArray() ? messages.size() : 1);
+        (messages.isArray() ? messages.valueStream() : Stream.of(messages))
+                .forEach(message -> target.read(message).forEach(unread -> fields.put(key + "." + unread, false)));
     }
 
     /** The first of these fields that has a value, or else the first that is null. */
@@ -288,12 +388,6 @@ public final class CorpusRecord {
         require(!get(key).isContainerNode(), "the field " + Cells.quote(key) + " is not text");
         JsonNode value = read(key);
         return value.isNumber() ? Cells.spellNumber(value.asText(), revision) : value.asText("");
-    }
-
-    private void requireRoom(int messages) {
-        if (turns.size() + messages > MAX_MESSAGES) {
-            throw DataLimits.exceeded(place + ": the chat", MAX_MESSAGES, "messages", "split it");
-        }
     }
 
     private void require(boolean condition, String problem) {

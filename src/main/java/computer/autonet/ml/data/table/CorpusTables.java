@@ -17,8 +17,8 @@ final class CorpusTables {
     /** Empty for running text. Prose can be as regular as a table, so without a known header or name there is only a note. */
     static Optional<TableFile> open(DataFile file, String sample) {
         if (TABLE_NAME.matcher(file.name()).matches()
-                || sample.lines().limit(MAX_TITLE_LINES + 1).anyMatch(CorpusTables::isHeader)) {
-            return Optional.of(TableFile.open(file, CorpusRecord.FIELDS));
+                || sample.lines().limit(MAX_TITLE_LINES + 1).anyMatch(line -> isHeader(line, file))) {
+            return Optional.of(TableFile.open(file, CorpusRecord.headerNames(file)));
         }
         List<String> columns = regularColumns(file);
         if (columns.size() > 1) {
@@ -29,12 +29,14 @@ final class CorpusTables {
     }
 
     /** Prose has a space after a comma, so a lone {@code text} counts only without one. */
-    private static boolean isHeader(String line) {
+    private static boolean isHeader(String line, DataFile file) {
         List<String> keys = SEPARATOR
                 .splitAsStream(line.replace("\"", ""))
                 .map(Cells::columnKey)
                 .toList();
-        return CorpusRecord.namesPair(keys) || (keys.size() > 1 && keys.contains("text") && !line.contains(" "));
+        return CorpusRecord.namesPair(keys)
+                || (CorpusRecord.namesPreference(keys, file) && !line.contains(" "))
+                || (keys.size() > 1 && keys.contains("text") && !line.contains(" "));
     }
 
     static List<String> regularColumns(DataFile file) {

@@ -41,7 +41,9 @@ public final class LlamaFamily extends ReproducibleFamily {
 
     @Override
     public boolean supports(ExampleSchema schema) {
-        return schema.input() instanceof ExampleSchema.Tokens && schema.target() instanceof ExampleSchema.NextToken;
+        return schema.input() instanceof ExampleSchema.Tokens
+                && schema.target() instanceof ExampleSchema.NextToken
+                && !schema.hasPreferences();
     }
 
     @Override

@@ -6,6 +6,7 @@ import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.ReproducibleFamily;
 import computer.autonet.ml.model.llama.DecoderMemory;
 import computer.autonet.ml.model.llama.DecoderShape;
+import computer.autonet.ml.model.llama.DpoFamily;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.llama.TreeDecoder;
 import computer.autonet.port.environment.Environment;
@@ -106,10 +107,10 @@ public final class GrpoFamily extends ReproducibleFamily {
                 Parameters.of(Arrays.copyOf(base.parameters().toArray(), manifest.parameterCount())));
     }
 
-    /** The language model inside a model of this family, which needs no environment to run; any other model as it is. */
+    /** The language model inside a model that learns from rewards or preferences, and needs neither to run; any other model as it is. */
     public static SavedModel withoutEnvironment(SavedModel model) {
         if (!model.manifest().family().equals(NAME)) {
-            return model;
+            return DpoFamily.withoutPreferences(model);
         }
         ModelManifest inner = inner(model.manifest());
         return new SavedModel(
