@@ -10,6 +10,7 @@ import computer.autonet.protocol.challenge.Challenge;
 import computer.autonet.protocol.constitution.ConstitutionCommand;
 import computer.autonet.protocol.court.CourtState.Founded;
 import computer.autonet.protocol.draw.Seeds;
+import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Acts;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Context;
@@ -215,6 +216,9 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
     /** REPORT-01. */
     @Override
     public Decision<CourtEvent> on(CourtCommand.Report command) {
+        if (terms().fee().units().bitLength() > Genesis.MAX_ISSUED_BITS) {
+            return invalid("the fee of this court exceeds all ATN", "report to the constitution's court");
+        }
         Amount deposit = ReportTrial.deposit(context.self(), terms(), context.genesis(), context.law());
         Optional<Refusal> against = unlessLocked(command.backing(), CourtCommand.Claim.PURPOSE, deposit)
                 .or(() -> command.unfit(command.backing().orElseThrow(), context));

@@ -54,6 +54,7 @@ class ReportCommandsTest extends AtAShell {
     private String ban(String project) {
         String trial = field("/trial", "project report " + project + " Spying --as bob");
         assertThat(field("/open_reports/0/trial", "law show")).isEqualTo(trial);
+        assertThat(ok("project", "show", project).out()).contains("open reports");
         ok("jury", "evidence", trial, "Only digits", "--as", "alice");
         until("seal their votes", "jury", "show", trial);
         assertThat(ok("jury", "show", trial).out()).contains("Spying", "Only digits", "P3 advance");

@@ -44,6 +44,7 @@ import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState.Stage;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -290,6 +291,11 @@ class ReportedProjectsTest extends Courtroom {
                         now() + 86_400_000,
                         Optional.of(valid)));
         assertThat(state().trials()).isEmpty();
+
+        var most = new Amount(BigInteger.ONE.shiftLeft(Amount.MAX_BITS - 1));
+        court = found(
+                0, new CourtCommand.Found(key(0).identity(), "dear", new CourtTerms(3, most, most, 1, 1, 1, 1, 0)));
+        send(REPORTER, valid);
         assertHas(REPORTER, 1_000);
     }
 

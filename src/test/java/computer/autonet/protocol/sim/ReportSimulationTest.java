@@ -137,6 +137,7 @@ class ReportSimulationTest {
     }
 
     @Test
+    @Tag("faults")
     void report05ARivalsReportsInEveryPhaseCostOnlyTheRival() {
         workshop.rounds = 2;
         workshop.start();
@@ -144,7 +145,7 @@ class ReportSimulationTest {
         while (!(workshop.state().stage() instanceof Stage.Complete)) {
             var unused = workshop.lock(RIVAL, new CourtCommand.Report(workshop.project(), "It breaks P3."));
             reports++;
-            awaitProgress(workshop, progress(workshop) + 3);
+            awaitProgress(workshop, progress(workshop) + 1);
         }
         int filed = reports;
         workshop.until(() -> workshop.trials().size() == filed);
@@ -160,6 +161,7 @@ class ReportSimulationTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("faults")
     void report06AForgerWhoHasTheProjectBannedIsStillConvicted(boolean solverData, @TempDir Path folder) {
         var challenges = new ChallengeCourt(workshop, World.Faults.NONE);
         workshop.solverData = solverData;
