@@ -220,6 +220,15 @@ class GoldenJournalTest {
             "ProjectState.Founded.bannedBy",
             Optional.empty());
 
+    /** The components that came with models that a group owns, and their earlier values. They share the variant of reports. */
+    private static final Map<String, Object> WITH_GROUP_MODELS = Map.of(
+            "ProposalCommand.Settle.created",
+            Optional.empty(),
+            "MarketTerms.members",
+            List.of(),
+            "MarketEvent.Challenged.jurors",
+            List.of());
+
     private Optional<Type> extension = Optional.empty();
     private Asset asset = Asset.ATN;
 
@@ -562,7 +571,8 @@ class GoldenJournalTest {
                 values.add(inline);
                 continue;
             }
-            Object unreported = WITH_REPORTS.get(name(c) + "." + component.getName());
+            String field = name(c) + "." + component.getName();
+            Object unreported = WITH_REPORTS.getOrDefault(field, WITH_GROUP_MODELS.get(field));
             if (unreported != null && !extension.equals(Optional.of(ReportedProject.class))) {
                 values.add(unreported);
                 continue;

@@ -47,6 +47,7 @@ class OneLieTest {
                         TrainingStories.reviews(),
                         TrainingStories.challenges(),
                         TrainingStories.bounty(),
+                        TrainingStories.circleTraining(),
                         FederationStories.federation(),
                         MarketStories.programs(),
                         MarketStories.market(),

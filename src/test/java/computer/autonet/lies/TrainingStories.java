@@ -271,7 +271,22 @@ final class TrainingStories {
                                 .finish(run.newest("project"), run.state("project", ProjectState.Founded.class));
                     }
                 })
-                .threaded();
+                .threaded()
+                .given(TrainingStories::fundAsAgent)
+                .threaded()
+                .tool("cancel_training", "{'request_id':'1'}");
+    }
+
+    static Story circleTraining() {
+        return new Story("circle-training")
+                .file("rows.csv", table(200, 1))
+                .given("dao create --name lab --charter circle --fund 100 --set signatures=1 --member alice")
+                .step(
+                        "train --circle, CircleTraining",
+                        run -> submit(run, publicOrder(run, "alice").circle(run.expand("$dao"))))
+                .threaded()
+                .given("circle approve $proposal")
+                .commands("proposal create $dao --title Stop --close-project #project");
     }
 
     /** The part of {@code start_training} that pays. */

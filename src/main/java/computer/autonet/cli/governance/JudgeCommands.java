@@ -69,7 +69,7 @@ public final class JudgeCommands implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "give a command: ask, review, model, show or serve");
+        throw new ParameterException(spec.commandLine(), "give a command: ask, review, model, show, exam or serve");
     }
 
     @Command(

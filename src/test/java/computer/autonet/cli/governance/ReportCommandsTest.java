@@ -7,17 +7,23 @@ import computer.autonet.audit.TrialRecount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.AtAShell;
 import computer.autonet.cli.Shell;
+import computer.autonet.codec.LawCodec;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.trial.ReportedProject;
 import computer.autonet.testkit.Recounted;
+import computer.autonet.v1.GatewayService;
+import computer.autonet.v1.GetNetworkRequest;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reports from the command line. Alice is the guardian, and owns the projects. */
+@Tag("integration")
 class ReportCommandsTest extends AtAShell {
     private void begin(int rulesVersion) throws IOException {
         shell.close();
@@ -51,17 +57,28 @@ class ReportCommandsTest extends AtAShell {
         return shell.run("project", "report", project, "Spying", "--as", "bob").err();
     }
 
-    private String ban(String project) {
-        String trial = field("/trial", "project report " + project + " Spying --as bob");
-        assertThat(field("/open_reports/0/trial", "law show")).isEqualTo(trial);
-        assertThat(ok("project", "show", project).out()).contains("open reports");
+    /** The shell's own gateway always shows the law of genesis. */
+    private Shell.Ran reportAfterUpgrade(String project) {
+        var law = LawCodec.toProto(shell.genesis.law().with(Parameter.RULES_VERSION, 5));
+        var gateway = (GatewayService) Proxy.newProxyInstance(
+                GatewayService.class.getClassLoader(),
+                new Class<?>[] {GatewayService.class},
+                (proxy, method, arguments) -> arguments != null && arguments[0] instanceof GetNetworkRequest request
+                        ? shell.network
+                                .getNetwork(request)
+                                .thenApply(
+                                        shown -> shown.toBuilder().setLaw(law).build())
+                        : method.invoke(shell.network, arguments));
+        return shell.runAgainst(gateway, "project", "report", project, "Spying", "--as", "bob", "--json");
+    }
+
+    private void ban(String project, String trial) {
         ok("jury", "evidence", trial, "Only digits", "--as", "alice");
         until("seal their votes", "jury", "show", trial);
         assertThat(ok("jury", "show", trial).out()).contains("Spying", "Only digits", "P3 advance");
         ok("jury", "vote", trial, "no", "--as", "carol");
         ok("jury", "reveal", trial, "--as", "carol");
         assertThat(field("/banned/0/project", "law show")).isEqualTo(project);
-        return trial;
     }
 
     @Test
@@ -70,7 +87,10 @@ class ReportCommandsTest extends AtAShell {
         String project = project();
         assertThat(refusal(project)).contains("no juror", "court create --juror");
         nameCarol();
-        String trial = ban(project);
+        String trial = field("/trial", "project report " + project + " Spying --as bob");
+        assertThat(field("/openReports/0/trial", "law show")).isEqualTo(trial);
+        assertThat(ok("project", "show", project, "--json").out()).contains(trial);
+        ban(project, trial);
         assertThat(ok("project", "show", project).out()).contains("banned");
         assertThat(refusal(project)).startsWith("ALREADY_DONE");
 
@@ -91,9 +111,9 @@ class ReportCommandsTest extends AtAShell {
         adopt("rules-version=5");
         shell.network.pass(30_000);
         String later = project();
-        assertThat(refusal(later)).startsWith("NO_COURT");
+        assertThat(reportAfterUpgrade(later).err()).contains("NO_COURT");
         nameCarol();
-        assertThat(refusal(earlier)).startsWith("NOT_AUTHORISED");
-        ban(later);
+        assertThat(reportAfterUpgrade(earlier).err()).contains("NOT_AUTHORISED");
+        ban(later, reportAfterUpgrade(later).json().get("trial").asText());
     }
 }

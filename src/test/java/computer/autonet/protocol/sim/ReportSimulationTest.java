@@ -21,6 +21,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.MarketDirectory;
+import computer.autonet.codec.Ids;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.port.market.MarketFunction;
@@ -36,13 +37,19 @@ import computer.autonet.protocol.project.ContestedWork;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.service.serve.RemoteModel;
+import computer.autonet.terminal.Session;
 import computer.autonet.testkit.Collusion;
+import computer.autonet.v1.AccountPosting;
+import computer.autonet.v1.InferRequest;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,39 +89,46 @@ class ReportSimulationTest {
         run.until(() -> progress(run) >= entries || run.state().stage() instanceof Stage.Complete);
     }
 
-    /** The juror has committed before the workers come, and reveals after so many entries. */
-    private static ReportedWorkshop bannedAfter(int entries, World.Faults faults) {
-        var run = new ReportedWorkshop(entries, faults);
+    /** The juror has committed before the workers come, and reveals after the wait. */
+    private static ReportedWorkshop bannedAfter(long seed, Consumer<ReportedWorkshop> wait, World.Faults faults) {
+        var run = new ReportedWorkshop(seed, faults);
         run.rounds = 2;
         run.workers = List.of();
         run.start();
         ProcessId trial = run.report(REPORTER);
         run.commit(trial, UPHELD);
         WORKERS.forEach(run::employ);
-        awaitProgress(run, entries);
+        wait.accept(run);
         run.reveal(trial);
         run.until(() -> run.state().bannedBy().isPresent());
         int published = run.state().models().size();
         run.finish();
-        String seed = "seed " + entries;
-        assertThat(run.state().stage()).as(seed).isInstanceOf(Stage.Complete.class);
-        assertThat(run.state().models().size()).as(seed).isBetween(published, published + 1);
+
+        assertThat(run.state().stage()).as("seed %s", seed).isInstanceOf(Stage.Complete.class);
+        assertThat(run.state().models().size()).as("seed %s", seed).isBetween(published, published + 1);
         assertThat(run.world.all().stream().filter(host -> host.id.kind() == Kind.TASK))
-                .as("%s: every task gave a model", seed)
+                .as("seed %s: every task gave a model", seed)
                 .hasSameSizeAs(run.state().models());
         assertThat(SOLVERS)
-                .as(seed)
+                .as("seed %s", seed)
                 .map(run::profit)
                 .containsOnly(7.0 * run.state().models().size());
         assertThat(WORKERS)
-                .as(seed)
+                .as("seed %s", seed)
                 .map(run::profit)
                 .allMatch(profit -> run.state().models().isEmpty() ? profit == 0 : profit > 0);
         assertThat(-run.profit(OWNER))
-                .as("%s: the rest returns", seed)
+                .as("seed %s: the rest returns", seed)
                 .isCloseTo(WORKERS.stream().mapToDouble(run::profit).sum(), within(1e-9));
-        assertThat(List.of(REPORTER, GUARDIAN)).as(seed).map(run::profit).containsExactly(-1.0, 1.0);
+        assertThat(List.of(REPORTER, GUARDIAN))
+                .as("seed %s", seed)
+                .map(run::profit)
+                .containsExactly(-1.0, 1.0);
         return run;
+    }
+
+    private static ReportedWorkshop bannedAfter(int entries, World.Faults faults) {
+        return bannedAfter(entries, run -> awaitProgress(run, entries), faults);
     }
 
     @ParameterizedTest
@@ -130,33 +144,52 @@ class ReportSimulationTest {
         for (int entries = 1; !stages.contains("Complete"); entries++) {
             stages.addAll(stagesOf(bannedAfter(entries, World.Faults.NONE), ProjectEvent.Banned.class));
         }
+        // The stages before a task last only a few messages, so the ban must already be on its way.
+        for (int seed = 0; seed < 100 && !stages.containsAll(STAGES); seed++) {
+            int delayMillis = 20 * (seed % 25);
+            Consumer<ReportedWorkshop> wait = run -> {
+                run.until(() -> !(run.state().stage() instanceof Stage.Gathering));
+                run.pass(delayMillis);
+            };
+            stages.addAll(stagesOf(bannedAfter(seed, wait, World.Faults.NONE), ProjectEvent.Banned.class));
+        }
         for (int entries = 5; entries < 50; entries += 10) {
             bannedAfter(entries, World.Faults.MANY);
         }
         assertThat(stages).containsAll(STAGES);
     }
 
+    /** A rival reports after every entry, and each report is dismissed. */
+    private static ReportedWorkshop harassed(long seed) {
+        var run = new ReportedWorkshop(seed, World.Faults.NONE);
+        run.rounds = 2;
+        run.start();
+        int reports = 0;
+        while (!(run.state().stage() instanceof Stage.Complete)) {
+            var unused = run.lock(RIVAL, new CourtCommand.Report(run.project(), "It breaks P3."));
+            reports++;
+            awaitProgress(run, progress(run) + 1);
+        }
+        int filed = reports;
+        run.until(() -> run.trials().size() == filed);
+        run.report(RIVAL);
+        run.trials().forEach(trial -> run.rule(trial, DISMISSED));
+        run.finish().assertChargedOnly();
+
+        assertThat(run.state().bannedBy()).isEmpty();
+        assertThat(SOLVERS).map(run::profit).containsOnly(14.0);
+        assertThat(run.profit(RIVAL)).isEqualTo(-21.0 * (filed + 1));
+        return run;
+    }
+
     @Test
     @Tag("faults")
     void report05ARivalsReportsInEveryPhaseCostOnlyTheRival() {
-        workshop.rounds = 2;
-        workshop.start();
-        int reports = 0;
-        while (!(workshop.state().stage() instanceof Stage.Complete)) {
-            var unused = workshop.lock(RIVAL, new CourtCommand.Report(workshop.project(), "It breaks P3."));
-            reports++;
-            awaitProgress(workshop, progress(workshop) + 1);
+        Set<String> stages = new TreeSet<>();
+        for (int seed = 1; seed < 20 && !stages.containsAll(STAGES); seed++) {
+            stages.addAll(stagesOf(harassed(seed), ProjectEvent.Described.class));
         }
-        int filed = reports;
-        workshop.until(() -> workshop.trials().size() == filed);
-        workshop.report(RIVAL);
-        workshop.trials().forEach(trial -> workshop.rule(trial, DISMISSED));
-        workshop.finish().assertChargedOnly();
-
-        assertThat(workshop.state().bannedBy()).isEmpty();
-        assertThat(SOLVERS).map(workshop::profit).containsOnly(14.0);
-        assertThat(workshop.profit(RIVAL)).isEqualTo(-21.0 * (filed + 1));
-        assertThat(stagesOf(workshop, ProjectEvent.Described.class)).containsAll(STAGES);
+        assertThat(stages).containsAll(STAGES);
     }
 
     @ParameterizedTest
@@ -179,6 +212,38 @@ class ReportSimulationTest {
         assertThat(List.of(2, 3, 6, 7)).map(workshop::profit).allMatch(profit -> profit > 0);
         assertThat(workshop.state().models()).hasSizeLessThan(8);
         assertThat(challenges.verify(folder.resolve("export")).problem()).isEmpty();
+    }
+
+    @Test
+    @Tag("integration")
+    void report07AGatewayRefusesTheModelAndExplainsThePayments(@TempDir Path folder) throws IOException {
+        workshop.start().finish();
+        workshop.rule(workshop.report(RIVAL), DISMISSED);
+        workshop.rule(workshop.report(REPORTER), UPHELD);
+        try (var served = new ServedWorld(workshop.finish().world, folder);
+                Session session = served.session()) {
+            var infer = InferRequest.newBuilder()
+                    .setProject(Ids.toProto(workshop.project()))
+                    .addInputs(RemoteModel.sample(new float[1]))
+                    .build();
+            assertThatThrownBy(() -> session.await(session.gateway().infer(infer)))
+                    .hasMessageContaining("PROJECT_BANNED");
+            assertThatThrownBy(() -> served.endpoint
+                            .console()
+                            .download(workshop.project())
+                            .toCompletableFuture()
+                            .join())
+                    .hasMessageContaining("PROJECT_BANNED");
+            assertThatThrownBy(
+                            () -> RemoteModel.find(session, workshop.project().toString(), 0))
+                    .hasMessageContaining("PROJECT_BANNED");
+            assertThat(served.postings(identity(RIVAL)))
+                    .map(AccountPosting::getReason)
+                    .containsExactly("FALSE_REPORT");
+            assertThat(served.postings(identity(GUARDIAN)))
+                    .map(AccountPosting::getReason)
+                    .containsExactly("JUROR_PAY", "JUROR_PAY");
+        }
     }
 
     private InferenceProvider provider(MarketClient market) {
