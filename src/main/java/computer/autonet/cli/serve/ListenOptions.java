@@ -74,8 +74,8 @@ final class ListenOptions {
         requireRange("--parallel", running, 1, 64);
         requireRange("--queue", queue, 1, 1_000);
         Optional<String> key = key();
-        return new ModelServer(
-                address(key.isPresent()), models.get(), new ApiAccess(key), new RequestQueue(running, queue));
+        return ModelServer.start(
+                address(key.isPresent()), models, new ApiAccess(key), new RequestQueue(running, queue));
     }
 
     static void requireRange(String flag, int value, int min, int max) {

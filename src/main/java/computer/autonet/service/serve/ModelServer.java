@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.HostPort;
 import computer.autonet.gateway.http.PromptRequests;
+import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.ProgramDefaults;
 import computer.autonet.support.UserError;
 import java.net.InetSocketAddress;
@@ -14,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.http.javadsl.Http;
@@ -28,6 +30,7 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.TLSPlacebo;
 import org.apache.pekko.stream.javadsl.Tcp;
 import org.apache.pekko.util.ByteString;
+import org.slf4j.LoggerFactory;
 
 /** The listening server. It handles TCP connections itself, because Pekko HTTP does not tell a handler that its client has gone. */
 public final class ModelServer implements AutoCloseable {
@@ -59,7 +62,7 @@ public final class ModelServer implements AutoCloseable {
             }
             """;
 
-    private final ActorSystem system = ActorSystem.create("serve", config());
+    private final ActorSystem system;
     private final List<ServedModel> models;
     private final RequestQueue queue;
     private final ApiRoutes routes;
@@ -68,6 +71,44 @@ public final class ModelServer implements AutoCloseable {
 
     /** Starts to listen. Closing the server closes the models. */
     public ModelServer(InetSocketAddress requested, List<ServedModel> models, ApiAccess access, RequestQueue queue) {
+        this(newSystem(), requested, models, access, queue);
+    }
+
+    /** The same, and prepares the HTTP stack while this thread loads the models: both take seconds. */
+    public static ModelServer start(
+            InetSocketAddress requested, Supplier<List<ServedModel>> loader, ApiAccess access, RequestQueue queue) {
+        // SLF4J prints warnings if one thread logs while another initializes it.
+        LoggerFactory.getILoggerFactory();
+        CompletableFuture<ActorSystem> system = CompletableFuture.supplyAsync(
+                ModelServer::newSystem,
+                task -> DaemonThreads.named("autonet-http-start")
+                        .newThread(task)
+                        .start());
+        List<ServedModel> models;
+        try {
+            models = loader.get();
+        } catch (RuntimeException e) {
+            var unused = system.thenAccept(ActorSystem::terminate);
+            throw e;
+        }
+        return new ModelServer(system.join(), requested, models, access, queue);
+    }
+
+    /** Also loads what the first connection would wait for. */
+    private static ActorSystem newSystem() {
+        ActorSystem system = ActorSystem.create("serve", config());
+        Tcp.get(system);
+        Http.get(system).serverLayer();
+        return system;
+    }
+
+    private ModelServer(
+            ActorSystem system,
+            InetSocketAddress requested,
+            List<ServedModel> models,
+            ApiAccess access,
+            RequestQueue queue) {
+        this.system = system;
         this.models = models;
         this.queue = queue;
         this.routes = new ApiRoutes(models, access, queue, Materializer.matFromSystem(system));

@@ -2,8 +2,9 @@ package computer.autonet.ml.data.hub;
 
 import static computer.autonet.support.JsonMappers.JSON;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.core.JsonToken;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.model.vision.ImageProcessor;
@@ -14,6 +15,7 @@ import computer.autonet.port.training.TrainingException;
 import computer.autonet.support.SafetensorsHeader;
 import java.io.CharConversionException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -283,7 +285,7 @@ public final class ModelHub {
     private static boolean isComplete(Path path, String file) throws IOException {
         try (var in = Files.newInputStream(path)) {
             if (!file.endsWith(".safetensors")) {
-                return !file.endsWith(".json") || isJson(JSON.readTree(in), file);
+                return !file.endsWith(".json") || isJson(in, file);
             }
             OptionalInt length = SafetensorsHeader.jsonLength(
                     ByteBuffer.wrap(in.readNBytes(SafetensorsHeader.LENGTH_BYTES)), MAX_HEADER_BYTES);
@@ -303,8 +305,13 @@ public final class ModelHub {
     }
 
     /** Only sentence-transformers' list of modules is an array. */
-    private static boolean isJson(JsonNode content, String file) {
-        return file.equals("modules.json") ? content.isArray() : content.isObject();
+    private static boolean isJson(InputStream in, String file) throws IOException {
+        // A tokenizer's tree would take up to a second to build.
+        try (JsonParser parser = JSON.createParser(in)) {
+            JsonToken first = parser.nextToken();
+            parser.skipChildren();
+            return first == (file.equals("modules.json") ? JsonToken.START_ARRAY : JsonToken.START_OBJECT);
+        }
     }
 
     private static DataException notFound(String problem, String remedy) {
