@@ -42,7 +42,7 @@ def _run(words: list[str]) -> int:
         with windows.console() as has_escapes:
             command += _terminal_flags() if has_escapes else []
             return windows.run(command, properties, [MAIN, *words], jvm.options.environment)
-    archive = ClassArchive(jvm)
+    archive = ClassArchive()
     command += archive.flags()
     archive.request()
     command += [*_terminal_flags(), *(f"-D{name}={value}" for name, value in properties.items()), MAIN, *words]

@@ -29,9 +29,9 @@ UNFIT_LAMBDAS = rb"(?m)^@lambda-proxy .*(picocli|corretto).*\n"
 class ClassArchive:
     """One folder in the user's cache for each installation. Without a usable cache, commands only start slower."""
 
-    def __init__(self, jvm: Jvm) -> None:
+    def __init__(self) -> None:
         self._folder: Path | None = None
-        if os.environ.get("AUTONET_CLASS_ARCHIVE") != "off" and "@no-archive" not in jvm.options.facts:
+        if os.environ.get("AUTONET_CLASS_ARCHIVE") != "off":
             with suppress(RuntimeError, OSError):
                 self._folder = _cache() / "autonet" / "classes" / _key(HOME)
 

@@ -86,8 +86,12 @@ public final class LanguageModels {
         return open(trained, threads, engine, ModelCache.ofUser());
     }
 
-    /** The cache keeps the packed weights for the next start. */
-    public static TextGenerator open(SavedModel trained, int threads, ComputeEngine engine, ModelCache cache) {
+    /** With another cache for the packed weights than the user's. */
+    public static TextGenerator open(SavedModel model, int threads, ModelCache cache) {
+        return open(model, threads, ComputeEngine.CPU, cache);
+    }
+
+    private static TextGenerator open(SavedModel trained, int threads, ComputeEngine engine, ModelCache cache) {
         SavedModel model = GrpoFamily.withoutEnvironment(Quantization.NONE.apply(trained));
         if (!generatesText(model.manifest())
                 || !(Preprocessing.from(model.preprocessing()).input() instanceof Preprocessing.CorpusInput input)) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.util.concurrent.TimeUnit;
 
 /** Recognizes an unchanged file without reading all of it: by its path, size, times and samples of its content (LLAMA-11). */
 public final class FileStamp {
@@ -43,7 +44,7 @@ public final class FileStamp {
 
     /** A second change within one tick would leave the times as they are. */
     private static void awaitNextTick(FileTime changed) {
-        long tick = changed.toInstant().getNano() == 0 ? COARSE_TICK_MILLIS : FINE_TICK_MILLIS;
+        long tick = changed.to(TimeUnit.MICROSECONDS) % 1_000_000 == 0 ? COARSE_TICK_MILLIS : FINE_TICK_MILLIS;
         long age = System.currentTimeMillis() - changed.toMillis();
         try {
             if (Math.abs(age) < tick) {

@@ -104,7 +104,7 @@ class ComputeMarketTest {
     private final ProcessId court = NetworkCourt.of(genesis()).orElseThrow();
     private final ProgramLogs logs = new GatewayProgramLogs(client);
     private int sent;
-    private ProcessId lastTrial;
+    private final List<ProcessId> trials = new ArrayList<>();
     private MarketModel.Loader loader = (definition, parameters, blobs) -> {
         throw new AssertionError("no model is sold");
     };
@@ -261,7 +261,7 @@ class ComputeMarketTest {
         Amount stake = stakeAfterTrial(market, answer.request());
 
         assertThat(stake.equals(STAKE)).isEqualTo(used == Quantization.INT8);
-        assertThat(((TrialState.Opened) network.state(lastTrial)).ruling())
+        assertThat(((TrialState.Opened) network.state(trials.get(0))).ruling())
                 .isEqualTo((used == Quantization.INT8 ? ChallengeOutcome.STANDS : ChallengeOutcome.FALSE).ruling());
     }
 
@@ -343,9 +343,9 @@ class ComputeMarketTest {
     }
 
     private Amount stakeAfterTrial(MarketClient market, long request) {
-        lastTrial = new ChallengeFiler(client, BUYER)
+        trials.add(new ChallengeFiler(client, BUYER)
                 .file(court, market.id(), LoggedRequest.read(market, request).challenge(market, BUYER))
-                .trial();
+                .trial());
         var examiner = new AnswerExaminer(client, models(), Duration.ofHours(1));
         List<String> log = new ArrayList<>();
         List<ComputingJuror> jurors = JURORS.stream()

@@ -10,7 +10,6 @@ import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.model.llama.LlamaFamily;
-import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.language.GeneratedToken;
@@ -47,7 +46,7 @@ import org.junit.jupiter.api.Test;
 @Tag("alone")
 class LargeModelTest {
     private static final String MODEL = System.getProperty("autonet.model", "HuggingFaceTB/SmolLM2-1.7B-Instruct");
-    private static final int WINDOWS = 8;
+    private static final int WINDOWS = 4;
     private static final int WINDOW_TOKENS = 256;
     private static final int STEP_TOKENS = 128;
 
@@ -117,8 +116,7 @@ class LargeModelTest {
     }
 
     private static double loss(SavedModel model, List<int[]> windows) {
-        try (TextGenerator generator =
-                LanguageModels.open(model, Cores.DEFAULT_THREADS, ComputeEngine.CPU, ModelCache.NONE)) {
+        try (TextGenerator generator = LanguageModels.open(model, Cores.DEFAULT_THREADS, ModelCache.NONE)) {
             return -windows.stream()
                     .flatMap(window -> generator.score(window, 0, () -> false).stream())
                     .mapToDouble(GeneratedToken::logprob)

@@ -82,7 +82,8 @@ class DerivedFileTest {
 
     @Test
     void theLeastRecentlyUsedFileThatCanBeDeletedMakesRoom() throws IOException {
-        Path busy = Files.createDirectories(folder.resolve("busy/inside")).getParent();
+        Path busy = folder.resolve("busy");
+        Files.createDirectories(busy.resolve("inside"));
         var cache = new ModelCache(folder, busy.toFile().length() + 600);
         Files.setLastModifiedTime(busy, FileTime.fromMillis(0));
         for (String key : List.of("1", "2")) {
