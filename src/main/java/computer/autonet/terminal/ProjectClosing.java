@@ -12,17 +12,42 @@ import java.util.Optional;
 
 /** Cancels a project for the command line, the library and agents (PROJ-34). */
 public final class ProjectClosing {
+    private static final int FUNDING_POLLS = 25;
+    private static final long POLL_MILLIS = 200;
+
     private ProjectClosing() {}
 
     /** Returns once the project has recorded the cancellation, which is safe to repeat. */
     public static Report close(Session session, SigningKey owner, String project) {
         ProcessId id = session.process(Kind.PROJECT, project);
+        Session live = session.live().accept(Risk.DISPLAY);
+        boolean funded = awaitBudget(live, id);
         Receipt receipt = session.submit(owner, id, new ProjectCommand.Close());
-        ProjectState.Founded state = session.live().accept(Risk.DISPLAY).project(id);
+        ProjectState.Founded state = live.project(id);
         return Reports.applied(receipt)
                 .with("ended", state.stage() instanceof Stage.Complete)
-                .with("effect", effect(state))
+                .with(
+                        "effect",
+                        effect(state) + (funded ? "" : "; it has not reached the project yet, so close again later"))
                 .with("result round", Optional.of(state.ranking().best()).filter(round -> round > 0));
+    }
+
+    /** A new project's budget arrives a moment after its creation (PROJ-19), and would miss the refund. */
+    private static boolean awaitBudget(Session live, ProcessId id) {
+        ProjectState.Founded state = live.project(id);
+        if (state.escrow().awaited().isZero() || state.stage() instanceof Stage.Complete) {
+            return true;
+        }
+        for (int poll = 0; poll < FUNDING_POLLS; poll++) {
+            if (live.await(live.client().account(id.hash()))
+                    .state()
+                    .total()
+                    .covers(state.escrow().awaited())) {
+                return true;
+            }
+            live.pause(POLL_MILLIS);
+        }
+        return false;
     }
 
     /** What closing means for a project in this state, before or after the command. */

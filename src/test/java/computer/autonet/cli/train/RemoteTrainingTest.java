@@ -133,7 +133,7 @@ class RemoteTrainingTest {
     }
 
     @Test
-    void aJavaProgramFundsAProjectOnceAndFetchesItsModelLater() throws Exception {
+    void aJavaProgramFundsAProjectOnceFetchesItsModelLaterAndCancelsAnother() throws Exception {
         try (Forked node = node("--auto")) {
             RemoteNetwork gateway = RemoteNetwork.at(gateway(node).get(1));
             char[] password = Files.readString(network().resolve("owner.password"))
@@ -163,6 +163,25 @@ class RemoteTrainingTest {
                     .out(folder.resolve("model"))
                     .dataDir(folder.resolve("run")));
             assertThat(result.metrics().get("accuracy")).isGreaterThan(0.9);
+
+            var owner = Keyring.open(network().resolve("owner.p12"), password).signer("owner");
+            events.clear();
+            Path cancelled = folder.resolve("cancelled");
+            Autonet.train(
+                    job.model("mlp").rounds(100).steps(2).out(cancelled).dataDir(folder.resolve("run")), event -> {
+                        events.add(event);
+                        if (event instanceof Progress.Round round && round.number() == 1) {
+                            String id = events.stream()
+                                    .filter(Progress.Funded.class::isInstance)
+                                    .map(funded -> ((Progress.Funded) funded).project())
+                                    .findFirst()
+                                    .orElseThrow();
+                            assertThat(Autonet.cancel(gateway, owner, id)).contains("unspent budget returns");
+                        }
+                    });
+            assertThat(events).anyMatch(event -> event.text().matches("closed +after \\d\\d? of 100 rounds.*"));
+            assertThat(Autonet.verify(cancelled, Path.of(TrainRuns.PENGUINS)).reproduced())
+                    .isTrue();
         }
     }
 

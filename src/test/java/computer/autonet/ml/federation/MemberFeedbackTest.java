@@ -3,6 +3,7 @@ package computer.autonet.ml.federation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.dataset.Preprocessing;
@@ -267,23 +268,19 @@ class MemberFeedbackTest {
     @ValueSource(strings = {"classes=0,1", "task=regression"})
     void theCurveOfTreesEndsWithTheLossOfTheSavedRound(String target) throws Exception {
         Path rows = table("a.csv", "x,y", 600, i -> i + "," + i / 300);
-        List<String> points = new ArrayList<>();
-        for (int rounds : List.of(5, 6)) {
-            Path out = folder.resolve("out" + rounds);
-            new InMemorySums(2, 1)
-                    .train(
-                            Studies.of("label=y", target, "model=trees", "rounds=" + rounds),
-                            List.of(rows, rows),
-                            folder)
-                    .get(0)
-                    .save(out);
-            points.add(Pattern.compile("round 5: [0-9.]+")
-                    .matcher(Files.readString(out.resolve("report.html")))
-                    .results()
-                    .findFirst()
-                    .orElseThrow()
-                    .group());
-        }
-        assertThat(points.get(0)).as("as the sixth round measures it").isEqualTo(points.get(1));
+        StudyResult result = new InMemorySums(2, 1)
+                .train(Studies.of("label=y", target, "model=trees", "rounds=5"), List.of(rows, rows), folder)
+                .get(0);
+        result.save(folder.resolve("out"));
+        String point = Pattern.compile("round 5: ([0-9.]+)")
+                .matcher(Files.readString(folder.resolve("out/report.html")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+        // A regression's loss is the squared error over the label's variance, which is a quarter.
+        double rmse = Double.parseDouble(String.valueOf(result.json().get("value")));
+        assertThat(Double.parseDouble(point))
+                .isCloseTo((double) result.json().getOrDefault("logLoss", 4 * rmse * rmse), withinPercentage(1));
     }
 }

@@ -122,7 +122,7 @@ final class EndingSimulation {
                 ended.play(mode, phase, prepare);
                 ended.check(whole);
             } catch (AssertionError e) {
-                throw new AssertionError(mode + ", seed " + seed + ", " + phase + ": " + e.getMessage(), e);
+                throw new AssertionError(mode + ", seed " + seed + ", " + phase, e);
             }
         }
         return whole.phases;
@@ -134,7 +134,12 @@ final class EndingSimulation {
             if (process.kind() == Kind.PROJECT) {
                 project = process;
             }
-            if (project == null || ending != null) {
+            // Like project close, it waits for the budget to reach the escrow.
+            if (project == null
+                    || ending != null
+                    || world.host(world.owned(Kind.ACCOUNT, id().hash()))
+                            .journal
+                            .isEmpty()) {
                 return;
             }
             if (state().isClosing() || state().stage() instanceof Stage.Complete) {

@@ -2,6 +2,8 @@ package computer.autonet.protocol.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.Shell;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.protocol.project.ProjectCommand;
@@ -9,7 +11,10 @@ import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.VoidReason;
+import computer.autonet.terminal.ProjectClosing;
+import computer.autonet.terminal.Session;
 import computer.autonet.testkit.Collusion;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** PROJ-34: cancelling changes nobody's pay or penalty for the open attempt. */
-class CancellationTest {
+class ProjectCancellationTest {
     private static void cancel(OwnerDataWorkshop workshop) {
         workshop.await(workshop.client()
                 .submit(Workshop.key(OwnerDataWorkshop.OWNER), workshop.project(), new ProjectCommand.Close()));
@@ -71,6 +76,7 @@ class CancellationTest {
                 .noneMatch(ProjectEvent.RoundOpened.class::isInstance);
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aForgerWhoseOwnerCancelsIsStillConvicted(boolean checkers) {
@@ -121,5 +127,30 @@ class CancellationTest {
                 .singleElement()
                 .satisfies(attempt -> assertThat(attempt.voided()).contains(VoidReason.NO_DATA));
         assertThat(OwnerDataWorkshop.SOLVERS).map(workshop::profit).containsOnly(7.0);
+    }
+
+    @Test
+    void aCancellationRightAfterTheOrderWaitsForTheBudgetAndReturnsAllOfIt() {
+        OwnerDataWorkshop workshop = workshop(1, false);
+        workshop.workers = List.of();
+        World world = workshop.start().world;
+        ProcessId owner = world.account(OwnerDataWorkshop.identity(OwnerDataWorkshop.OWNER));
+        world.host(owner).downUntilMillis = world.nowMillis() + 1_000;
+        var session = new Session(
+                workshop.client().gateway(),
+                Shell.NOWHERE,
+                Duration.ofMinutes(1),
+                workshop.client().timer(),
+                () -> {});
+
+        assertThat(ProjectClosing.close(
+                                session,
+                                Workshop.key(OwnerDataWorkshop.OWNER),
+                                workshop.project().toString())
+                        .text())
+                .doesNotContain("close again");
+
+        EndingSimulation.settle(workshop);
+        assertThat(workshop.profit(OwnerDataWorkshop.OWNER)).isZero();
     }
 }
