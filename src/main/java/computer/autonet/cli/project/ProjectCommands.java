@@ -388,7 +388,8 @@ public final class ProjectCommands implements Runnable {
             name = "close",
             mixinStandardHelpOptions = true,
             description = {
-                "Cancel a project for good. The round under way is finished and paid, published models stay, and the rest of the escrow returns to the owner.",
+                "Cancel a project for good; the rest of its escrow returns to the owner.",
+                "The round under way is finished and paid, and published models stay.",
                 "A circle does this with proposal create --close-project."
             },
             footer = "Example: autonet project close --as alice HEX")

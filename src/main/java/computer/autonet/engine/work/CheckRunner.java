@@ -74,7 +74,8 @@ final class CheckRunner {
         // After the last round the owner waits for the checks, so other projects must not starve them.
         var state = (ProjectState.Founded) seen.state();
         var scheduling = new CheckerDuty.Scheduling(
-                () -> context.working().getAsBoolean() && due.getAsBoolean(), state.hasRoundsLeft());
+                () -> context.working().getAsBoolean() && due.getAsBoolean(),
+                state.hasRoundsLeft() && !state.isClosing());
         return context.unlessOvertaken(duty.perform(job, scheduling), job.round(), due);
     }
 
