@@ -136,7 +136,9 @@ final class MarketCreateCommand implements Callable<Integer> {
                     courtId,
                     share,
                     beneficiary
-                            .or(() -> owningOrganisation(session, state))
+                            .or(() -> state.owner().equals(key.identity())
+                                    ? Optional.empty()
+                                    : owningOrganisation(session, state))
                             .orElse(key.identity().address()),
                     address.map(
                             token -> new ChainBeneficiary(bridge.find(session).id(), token)),

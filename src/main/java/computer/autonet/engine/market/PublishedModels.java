@@ -3,6 +3,7 @@ package computer.autonet.engine.market;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.BlobCipher;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.ProjectCiphers;
 import computer.autonet.client.RefusedException;
@@ -160,6 +161,10 @@ public final class PublishedModels implements AutoCloseable {
     public static MarketModel download(
             MarketModel.Loader loader, MarketClient market, int round, Optional<SigningKey> reader) {
         ProjectState.Founded project = market.project();
+        if (RoundPolicies.access(project).isConfidential()) {
+            // A provider reads without proofs, and its gateway must not choose which model it decrypts.
+            project = new MarketClient(market.client().at(Freshness.NEXT), market.id()).project();
+        }
         return download(
                 loader, market.client(), project, round, MarketMembers.cipher(market, project, reader), market::await);
     }

@@ -16,6 +16,7 @@ import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.service.node.Node;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Printed;
@@ -153,6 +154,13 @@ class CircleTrainingTest {
         run("circle", "decline", declined, as(BOB));
         assertThat(refused("train", "--resume", declined, "--out", folder.resolve("none")))
                 .contains("NOT_ORDERED", "rejected");
+        Patience.await(
+                "the decision to reach the circle",
+                30,
+                () -> Town.get(node.client().state(ProcessId.parse(circle), DaoState.Founded.class))
+                        .orElseThrow()
+                        .authors()
+                        .isEmpty());
 
         String project = approve(propose()).get("project").asText();
         assertThat(treasury(node)).isLessThan(Amount.ofTokens(100));
