@@ -63,7 +63,11 @@ INLINE void sized_tile(int rows, int vectors, int depth, const matrix *a, const 
 #pragma GCC unroll 2
     for (int p = 0; p < depth; p++, column += a->column_stride, row += b->row_stride) {
         vec line[VECTORS];
-        UNROLLED for (int v = 0; v < vectors; v++) line[v] = load(row + v * (LANES == 16 ? b->panel_stride : LANES));
+        UNROLLED for (int v = 0; v < vectors; v++) {
+            const float *values = row + v * (LANES == 16 ? b->panel_stride : LANES);
+            if (LANES == 16) prefetch(values, 384);
+            line[v] = load(values);
+        }
         UNROLLED for (int i = 0; i < rows; i++) {
             vec factor = splat(column[i * a->row_stride]);
             UNROLLED for (int v = 0; v < vectors; v++) sums[i][v] = fused(factor, line[v], sums[i][v]);

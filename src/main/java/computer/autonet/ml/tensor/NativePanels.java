@@ -10,6 +10,9 @@ final class NativePanels {
     /** In values: about half of a small L2 cache. */
     static final int CAPACITY = NativeCalls.MAX_DEPTH * 128;
 
+    /** In values. An unused line after each panel keeps neighbouring panels out of the same cache sets. */
+    private static final int MAX_GAPS = CAPACITY / FrozenBlock.ROWS;
+
     private static final int CACHE_LINE = 64;
 
     /** A multiple of the native tile's height. */
@@ -17,8 +20,8 @@ final class NativePanels {
 
     private static final ThreadLocal<NativePanels> OF_THREAD = ThreadLocal.withInitial(NativePanels::new);
 
-    private final ByteBuffer memory =
-            ByteBuffer.allocateDirect(CAPACITY * Float.BYTES + CACHE_LINE).alignedSlice(CACHE_LINE);
+    private final ByteBuffer memory = ByteBuffer.allocateDirect((CAPACITY + MAX_GAPS) * Float.BYTES + CACHE_LINE)
+            .alignedSlice(CACHE_LINE);
     private final long address = NativeCalls.address(memory);
     private int depth;
     private int columns;
@@ -33,7 +36,7 @@ final class NativePanels {
         NativePanels panels = OF_THREAD.get();
         panels.depth = depth;
         panels.columns = columns;
-        panels.panelStride = padded(depth) * PANEL_COLUMNS;
+        panels.panelStride = (padded(depth) + 1) * PANEL_COLUMNS;
         return panels;
     }
 
