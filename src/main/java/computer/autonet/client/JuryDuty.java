@@ -15,14 +15,18 @@ import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds the trials that await a person's vote, and builds the vote (TRIAL-04). Methods block. */
 public record JuryDuty(NetworkClient client) {
+    private static final int PAGE_ROWS = 1_000;
+
     /** A trial with its id. */
     public record Case(ProcessId id, TrialState.Opened trial) {}
 
@@ -37,19 +41,27 @@ public record JuryDuty(NetworkClient client) {
 
     /** The unfinished trials of a court whose dockets match. */
     List<Case> open(ProcessId court, Predicate<Docket> wanted) {
-        List<ProcessId> trials = await(ProvedFacts.current(
-                client,
-                view -> view.state(court, CourtState.Founded.class).thenApply(state -> openTrials(state, wanted)),
-                Function.identity()));
+        List<ProcessId> trials =
+                await(ProvedFacts.current(client, view -> openTrials(view, court, wanted, 0), Function.identity()));
         return trials.stream().flatMap(id -> read(id).stream()).toList();
     }
 
-    private static List<ProcessId> openTrials(Optional<CourtState.Founded> court, Predicate<Docket> wanted) {
-        return court.stream()
-                .flatMap(state -> state.trials().values().stream())
-                .filter(docket -> !docket.over() && wanted.test(docket))
-                .map(Docket::trial)
-                .toList();
+    /** Reads every page, so that a flood of claims cannot hide a trial from its jurors. */
+    private static CompletionStage<List<ProcessId>> openTrials(
+            NetworkClient view, ProcessId court, Predicate<Docket> wanted, int fromRow) {
+        return view.process(court, fromRow, PAGE_ROWS).thenCompose(seen -> {
+            List<Docket> page = NetworkClient.decode(court, CourtState.Founded.class, seen.state()).stream()
+                    .flatMap(state -> state.trials().values().stream())
+                    .toList();
+            Stream<ProcessId> found = page.stream()
+                    .filter(docket -> !docket.over() && wanted.test(docket))
+                    .map(Docket::trial);
+            return page.size() < PAGE_ROWS
+                    ? CompletableFuture.completedFuture(found.toList())
+                    : openTrials(view, court, wanted, fromRow + page.size())
+                            .thenApply(later ->
+                                    Stream.concat(found, later.stream()).toList());
+        });
     }
 
     /** A court lists a trial a moment before it exists. */

@@ -130,6 +130,10 @@ class CommittedLogsTest {
                         "TaskCommand.WithholdSolution",
                         "ProjectCommand.AnswerCheck",
                         "ProjectCommand.Late",
+                        "ProjectCommand.Describe",
+                        "ProjectCommand.Ban",
+                        "ConstitutionCommand.Cite",
+                        "ConstitutionCommand.Ban",
                         "ProjectCommand.ErrorsMissed",
                         "ProjectCommand.ChallengeWork",
                         "ProjectCommand.Adjudge"));

@@ -82,7 +82,7 @@ public final class LawCommands implements Runnable {
             ConstitutionState constitution = constitutionOf(session);
             var report = new Report();
             for (Parameter parameter : Parameter.values()) {
-                if (parameter.since() <= now.rulesVersion()) {
+                if (now.has(parameter)) {
                     report.with(parameter.label().replace('-', ' '), parameter.write(now.get(parameter)));
                 }
             }

@@ -118,6 +118,11 @@ public record Law(SortedMap<String, Long> changed) {
         return count(Parameter.RULES_VERSION);
     }
 
+    /** Whether its version of the rules reads this parameter (LAW-08). */
+    public boolean has(Parameter parameter) {
+        return parameter.since() <= rulesVersion();
+    }
+
     public int constitutionVersion() {
         return count(Parameter.CONSTITUTION_VERSION);
     }
