@@ -98,6 +98,7 @@ final class ModeRules {
                     "ProjectStatus",
                     "SafeguardReport",
                     "TaskCommands",
+                    "TrainingMeasure",
                     "TrainingResult",
                     "TrainWorkflow"),
             "checks that a command or flag applies to a project",
@@ -105,6 +106,7 @@ final class ModeRules {
                     "AccountCommands",
                     "ChallengeCommand",
                     "EngineOption",
+                    "MarketMembers",
                     "RepeatCommand",
                     "TrainingRun",
                     "WatchdogCommand"));

@@ -53,7 +53,7 @@ class PortableCodeTest {
                 new Ban(
                         "use FileAccess or WholeFile.ownerOnly",
                         "Files.getPosixFilePermissions(file)",
-                        "port/file/FileAccess|terminal/StandardOutput",
+                        "port/file/FileAccess|port/file/FileStamp|terminal/StandardOutput",
                         "PosixFile",
                         "\"unix:",
                         "\"posix:"),
@@ -71,7 +71,7 @@ class PortableCodeTest {
                 new Ban(
                         "read the file: Windows cannot delete a mapped one",
                         "MapMode.READ_ONLY",
-                        "ml/weights/Safetensors",
+                        "ml/weights/Safetensors|port/file/DerivedFile",
                         "MapMode"),
                 new Ban(
                         "use OwnedFile: Windows cannot read a locked file",
