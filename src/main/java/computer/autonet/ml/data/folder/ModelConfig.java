@@ -37,9 +37,10 @@ record ModelConfig(ModelManifest manifest, BlobId model, Preprocessing preproces
                 + "\n";
     }
 
-    /** Records bind the config's bytes, so it leaves out the default that earlier releases did not name. */
+    /** Records bind the config's bytes, so it leaves out the defaults that earlier releases did not name. */
     private JsonNode schemaJson() {
         JsonNode schema = JSON.valueToTree(manifest.schema());
+        schema.withObjectProperty("target").remove("paired");
         if (!manifest.schema().hasLogLink()) {
             schema.withObjectProperty("target").remove("distribution");
         }

@@ -109,6 +109,16 @@ class DpoModelTest {
         }
     }
 
+    /** Records of earlier releases bind these bytes of config.json. */
+    @Test
+    void theSavedModelHasTheEmptyTargetOfEveryLanguageModel() throws IOException {
+        ModelFolder.write(folder.resolve("saved"), DpoFamily.continuing(tuned(1), pairs), LocalModels.CARD);
+        assertThat(folder.resolve("saved/config.json"))
+                .content()
+                .contains("\"target\" : { }")
+                .doesNotContain("dpo_beta");
+    }
+
     @Test
     void anAdapterThatOverflowsWinsNoPair() {
         float[] huge = new float[initial.manifest().parameterCount()];
