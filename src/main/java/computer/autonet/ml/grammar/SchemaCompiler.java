@@ -50,6 +50,8 @@ public final class SchemaCompiler {
             "deprecated",
             "readOnly",
             "writeOnly",
+            "contentEncoding",
+            "contentMediaType",
             "nullable",
             "discriminator",
             "$schema",

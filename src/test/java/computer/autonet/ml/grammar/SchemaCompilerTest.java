@@ -47,6 +47,7 @@ class SchemaCompilerTest {
             {'type':'string','minLength':2,'maxLength':2}            | '😀\\u00e9'            | '😀'
             {'type':'string','maxLength':1}                          | ''                     | 'ab'
             {'type':'string','format':'date'}                        | '2000-02-29'           | '1900-02-29'
+            {'pattern':'^a+=$','contentEncoding':'base64'}           | 'aaa='                 | 'aaa'
             {'type':'integer','format':'int32'}                      | -120                   | 012
             {'type':'number'}                                        | -0.5e-7                | 1.
             {'type':'number','exclusiveMinimum':0,'maximum':1e999}   | 0.001                  | 0.0
