@@ -96,6 +96,9 @@ final class CorpusProfile implements CorpusFile.Visitor {
         ratings.add(record.rating());
         if (!record.alternatives().isEmpty()) {
             pairs.add(record.line());
+            if (record.alternatives().get(0).chat().size() == 0) {
+                unprompted.add(record.line());
+            }
         } else if (leftOut.contains(record.rating())) {
             bad.add(record.line());
         } else if (!record.chat().isEmpty()) {

@@ -156,6 +156,7 @@ class ChatImportTest {
         maxTokens = 8;
         assertThat(read("{'chosen': '0123456789abcdefg', 'rejected': '0123456789z'}"))
                 .containsExactly("0789abcd|0789z$");
+        assertThat(notes).anyMatch(note -> note.contains("have no prompt"));
     }
 
     @ParameterizedTest
