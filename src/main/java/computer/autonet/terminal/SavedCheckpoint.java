@@ -10,6 +10,8 @@ import computer.autonet.client.TrustedCheckpoint;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.port.file.WholeFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
@@ -38,6 +40,10 @@ final class SavedCheckpoint {
     SavedCheckpoint(ProfileStore store, Profile profile) {
         this.store = store;
         this.name = profile.name();
+        load(profile);
+    }
+
+    private void load(Profile profile) {
         this.savedId = profile.checkpoint();
         Optional<ObjectNode> cache = savedId.flatMap(this::cache);
         this.trusted = savedId.map(id ->
@@ -46,7 +52,15 @@ final class SavedCheckpoint {
                 cache.map(json -> json.path("verifiedMillis").asLong()).orElse(0L);
     }
 
+    /** A server that began without one takes the first checkpoint that another command has saved since. */
     synchronized Optional<TrustedCheckpoint> trusted() {
+        if (trusted.isEmpty() && Files.exists(file())) {
+            try {
+                load(store.read(name));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
         return trusted;
     }
 

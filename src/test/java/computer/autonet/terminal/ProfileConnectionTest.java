@@ -229,6 +229,15 @@ class ProfileConnectionTest {
         assertThat(store.folder("lab")).doesNotExist();
     }
 
+    @Test
+    void invite18ARunningServerTakesTheFirstCheckpointThatAnotherCommandSaves() throws IOException {
+        pins.reset(OTHER, true);
+        var server = new SavedCheckpoint(store, store.read("lab"));
+        assertThat(server.trusted()).isEmpty();
+        assertThat(advance(new SavedCheckpoint(store, store.read("lab")), 8)).isTrue();
+        assertThat(server.trusted().map(TrustedCheckpoint::id)).contains(Hash.digest("checkpoint 8"));
+    }
+
     private static boolean advance(SavedCheckpoint saved, long number) {
         return saved.advance(OTHER, number, TrustedCheckpoint.of(Hash.digest("checkpoint " + number)), 0);
     }
