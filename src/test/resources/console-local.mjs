@@ -114,8 +114,11 @@ async function guide() {
   await alice.getByRole('link', { name: /^project:/ }).first().waitFor();
   await look(alice, 'proposal');
 
-  await follow(bob, 'Waiting for you');
-  await see(bob, /States and logs from .* are verified/);
+  for (const member of [alice, bob]) {
+    await follow(member, 'Waiting for you');
+    await press(member, 'Reload to verify');
+    await see(member, /States and logs from .* are verified/);
+  }
   await follow(bob, 'Wrong label');
   await press(bob, 'Cancel the project');
   await see(bob, 'unspent budget returns');
@@ -123,6 +126,7 @@ async function guide() {
   await sign(bob);
   await see(bob, 'closed by its owner');
 
+  await alice.goBack();
   await follow(alice, /^project:/);
   const download = alice.waitForEvent('download');
   await follow(alice, 'Download the model');

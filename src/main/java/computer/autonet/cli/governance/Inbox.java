@@ -2,6 +2,7 @@ package computer.autonet.cli.governance;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Changes;
+import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
@@ -155,21 +156,23 @@ public final class Inbox {
                 .waitingFor(person).stream()
                         .map(each -> item(
                                 each, each.trial().stage() == Stage.SEALING ? "Rule as a juror" : "Reveal your vote"));
-        Stream<Item> reports = new ProjectReports(session.client())
-                .open().stream()
-                        .filter(each -> awaitsAnswer(each.trial()))
-                        .map(each -> item(each, "Answer a report on your project"));
-        return Stream.concat(seats, reports);
+        List<JuryDuty.Case> reports = new ProjectReports(session.client()).open();
+        return Stream.concat(seats, reports.stream().flatMap(each -> unanswered(each).stream()));
     }
 
-    private boolean awaitsAnswer(TrialState.Opened trial) {
-        return trial.stage() == Stage.HEARING
-                && trial.matter()
-                        .report()
-                        .filter(report -> report.owner().equals(person.address()))
-                        .isPresent()
-                && trial.evidence().stream()
-                        .noneMatch(exhibit -> exhibit.party().equals(person.address()));
+    private Optional<Item> unanswered(JuryDuty.Case report) {
+        TrialState.Opened trial = report.trial();
+        Hash owner = trial.matter().report().orElseThrow().owner();
+        if (trial.stage() != Stage.HEARING
+                || trial.evidence().stream().anyMatch(exhibit -> exhibit.party().equals(owner))) {
+            return Optional.empty();
+        }
+        if (open.containsKey(new ProcessId(DaoRules.KIND, owner))) {
+            return Optional.of(item(report, "Read a report on your organisation's project"));
+        }
+        return owner.equals(person.address())
+                ? Optional.of(item(report, "Answer a report on your project"))
+                : Optional.empty();
     }
 
     private static Item item(JuryDuty.Case found, String task) {

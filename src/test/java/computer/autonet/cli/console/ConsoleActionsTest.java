@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
@@ -13,9 +14,13 @@ import computer.autonet.cli.governance.ProposalAssistant;
 import computer.autonet.cli.pipe.StandardContext;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.gateway.http.Browser;
+import computer.autonet.protocol.charter.Alternative;
+import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.dao.DaoCommand;
 import computer.autonet.protocol.dao.DaoState;
+import computer.autonet.protocol.dao.ProjectMeasures;
 import computer.autonet.service.console.ConsoleServer;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.Session;
@@ -177,9 +182,7 @@ class ConsoleActionsTest extends AtAShell {
     @Test
     @Tag("faults")
     void anOwnerAnswersAReportAndJurorsRevealOnlyAfterAllHaveVoted() throws IOException {
-        shell.close();
-        shell = new Shell(Files.createDirectory(temp.resolve("guarded")), List.of("carol", "dave"));
-        connect();
+        nameGuardians();
         String project = project();
         assertThatThrownBy(() -> prepare(project, "cancel")).hasMessageStartingWith("ACTION_UNAVAILABLE");
         ProcessId id = ReportedProjects.file(session.client(), key("bob"), ProcessId.parse(project));
@@ -231,6 +234,36 @@ class ConsoleActionsTest extends AtAShell {
                 .hasMessageStartingWith("ACTION_UNAVAILABLE");
         use("stranger", Optional.empty());
         assertThat(view(trial).toString()).contains("not been disclosed").doesNotContain("A secret");
+    }
+
+    private void nameGuardians() throws IOException {
+        shell.close();
+        shell = new Shell(Files.createDirectory(temp.resolve("guarded")), List.of("carol", "dave"));
+        connect();
+    }
+
+    @Test
+    @Tag("faults")
+    void membersHearOfAReportOnTheirCirclesProject() throws IOException {
+        nameGuardians();
+        ProcessId dao = ProcessId.parse(
+                create("dao", "--name one --charter circle --set signatures=1 --member bob --fund 500"));
+        Measure order = ProjectMeasures.order(
+                dao, session.project(ProcessId.parse(project())).terms(), Amount.ofTokens(100));
+        String proposal = session.submit(
+                        key("bob"),
+                        dao,
+                        new DaoCommand.Propose("Train", "", "", List.of(new Alternative("", List.of(order)))))
+                .created()
+                .get(0)
+                .toString();
+        sign(proposal, "approve");
+        ReportedProjects.file(
+                session.client(),
+                key("alice"),
+                ProcessId.parse(view(proposal).get("project").asText()));
+
+        assertThat(waiting()).containsExactly("Read a report on your organisation's project");
     }
 
     private static Optional<ProposalAssistant> assistant(computer.autonet.port.llm.Writer writer) {

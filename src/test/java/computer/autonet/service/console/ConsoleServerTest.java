@@ -17,9 +17,11 @@ import computer.autonet.client.NodeGateway;
 import computer.autonet.client.Verification;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KnownVersions;
+import computer.autonet.gateway.Problem;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.process.Code;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.InMemoryNetwork;
@@ -30,6 +32,7 @@ import computer.autonet.testkit.VirtualValidators;
 import computer.autonet.v1.GetAccountRequest;
 import computer.autonet.v1.GetNetworkRequest;
 import computer.autonet.v1.GetNetworkResponse;
+import computer.autonet.v1.GetProcessRequest;
 import computer.autonet.v1.ListProjectsRequest;
 import computer.autonet.v1.ListProjectsResponse;
 import computer.autonet.v1.ProjectSummary;
@@ -196,6 +199,11 @@ class ConsoleServerTest {
                                 .addProjects(invented)
                                 .setRows(1)
                                 .build());
+                    case "getProcess" ->
+                        ((GetProcessRequest) arguments[0]).getProcess().equals(invented.getProject())
+                                ? CompletableFuture.failedFuture(
+                                        Problem.of(Code.NO_SUCH_PROCESS, "nobody created it", "check the id"))
+                                : method.invoke(honest, arguments);
                     default -> method.invoke(honest, arguments);
                 });
     }

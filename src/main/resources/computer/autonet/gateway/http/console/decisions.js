@@ -24,7 +24,7 @@ const REFRESH_MILLIS = 3000;
 const identity = address => el('a', { href: `#/identity/${address}`, class: 'id', title: address }, address.slice(0, 8));
 
 /** @param {string} stage */
-const readable = stage => stage.replace(/(\d{4}-\d\d-\d\d)T(\d\d:\d\d)[\d:.]*Z/, '$1 $2 UTC');
+const readable = stage => stage.replace(/(\d{4}-\d\d-\d\d)T(\d\d:\d\d)[\d:.]*Z/, '$1 $2 UTC').replace(/(:[0-9a-f]{8})[0-9a-f]{56}/, '$1');
 
 /** @type {(label: string, maxlength: number) => HTMLElement} */
 const textField = (label, maxlength) => el('label', {}, label, el('textarea', { name: 'text', rows: 3, required: '', maxlength }));
@@ -41,7 +41,7 @@ const rankingForm = (id, { alternatives }) => actionForm(id, [{ action: '', labe
 
 /** @param {Assistant} assistant */
 function summary({ model, pending, failure, sentences = [] }) {
-  const note = sentences.length ? `Written by ${model}, which can be wrong or misled. Check the sources.` : `${model} wrote nothing that its sources support.`;
+  const note = sentences.length ? `Written by the language model ${model}, which can be wrong or misled. Check the sources.` : `${model} wrote nothing that its sources support.`;
   return section("The assistant's summary",
     sentences.length ? el('ul', {}, sentences.map(({ text, sources }) => el('li', {}, text, el('span', { class: 'soft' }, ` (${sources})`)))) : undefined,
     el('p', { class: failure ? 'error' : 'soft' }, failure ?? (pending ? `${model} is writing…` : note)));

@@ -22,10 +22,14 @@ const warning = el('p', { class: 'notice' }, UNVERIFIED);
 async function showSession() {
   /** @type {Session} */
   const session = await call('Session');
-  if (session.verified) warning.remove();
-  else document.querySelector('header')?.after(warning);
+  if (!session.verified) {
+    document.querySelector('header')?.after(warning);
+  } else if (warning.isConnected && !warning.childElementCount) {
+    // The pages cache what they read before.
+    warning.replaceChildren('The network now gives proofs. ', el('button', { onclick: () => location.reload() }, 'Reload to verify'));
+  }
   document.querySelector('footer')?.replaceChildren(el('p', {}, `Signs as ${session.name}, after you confirm.`,
-    session.verified ? ` States and logs from ${session.gateway} are verified.` : ''));
+    warning.isConnected ? '' : ` States and logs from ${session.gateway} are verified.`));
   return session;
 }
 
@@ -60,7 +64,7 @@ async function personalPage(id) {
   }
   if (kind === 'project') {
     const { choices } = await call('View', { process: id });
-    const [byline, figures, ...rest] = page.body.flat();
+    const [byline, figures, ...rest] = page.body.flat(2);
     return { ...page, body: [byline, figures, actionForm(id, choices), rest] };
   }
   if (kind !== 'proposal' && kind !== 'trial') return page;

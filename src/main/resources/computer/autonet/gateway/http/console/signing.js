@@ -13,7 +13,7 @@ import { el } from './view.js';
 /** Local storage belongs to one port, unlike a cookie. */
 const SECRET = 'autonet-session';
 
-export const UNVERIFIED = "The gateway's answers are not verified, so it could show you false content. autonet status says why.";
+export const UNVERIFIED = "The gateway's answers are not verified, so it could show you false content. The terminal says why.";
 
 /**
  * @param {string} name
