@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class NativeKernelsTest {
@@ -51,6 +52,24 @@ class NativeKernelsTest {
     void vectorKernelsGiveTheScalarBitsOnRandomShapes() {
         assertThat(CpuFeatures.loadVectorModule()).isTrue();
         assertThat(RandomTrials.differences(new VectorKernels(), 48, 300)).isEmpty();
+    }
+
+    /** With -Xbatch the trials cannot end before C2 has compiled the kernels. */
+    @Test
+    @Tag("models")
+    void compiledVectorKernelsGiveTheScalarBitsWithEachInstructionSet() throws Exception {
+        for (String option : KernelLibraries.variants().values()) {
+            assertThat(KernelLibraries.trials(
+                            200,
+                            KernelLibraries.CLASS_PATH,
+                            "AUTONET_KERNELS=java",
+                            KernelLibraries.JAVA,
+                            "--add-modules=jdk.incubator.vector",
+                            "-Xbatch",
+                            option))
+                    .contains("-bit vectors")
+                    .endsWith(" []");
+        }
     }
 
     @Test
