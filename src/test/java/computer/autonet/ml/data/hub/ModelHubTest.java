@@ -100,7 +100,7 @@ class ModelHubTest {
                 "10 redirects", exchange -> redirect(exchange, "/again"),
                 "invalid or insecure",
                         exchange -> redirect(exchange, temp.toUri().toString()),
-                "larger than 2048 MiB", body(1L << 40, weights),
+                "larger than 4096 MiB", body(1L << 40, weights),
                 "could not be downloaded", body(1_000, weights),
                 "did not send a complete", body(0, Arrays.copyOf(weights, weights.length - 1)));
         for (var failure : failures.entrySet()) {
