@@ -72,7 +72,8 @@ public final class ReportTrial {
         return !court.equals(NetworkCourt.id(genesis.networkId()));
     }
 
-    static Optional<Refusal> unfitStatement(String statement, Law law) {
+    /** Why a reporter or an owner cannot submit this text. */
+    public static Optional<Refusal> unfitStatement(String statement, Law law) {
         return statement.isBlank() || statement.length() > MAX_STATEMENT
                 ? CourtRules.refuse(
                         "the statement is empty or too long",
@@ -144,10 +145,23 @@ public final class ReportTrial {
                                         .map(model -> ", " + model.parameterCount() + " trained parameters")
                                         .orElse(""),
                         "Rounds: " + terms.rounds() + ", each paying " + terms.reward() + " ATN",
+                        dataAccess(terms),
+                        terms.bounty()
+                                .map(bounty -> "Bounty: " + bounty.amount() + " ATN to predict " + bounty.label()
+                                        + " from " + String.join(", ", bounty.columns()))
+                                .orElse(""),
                         "Owner: " + owner.address().brief(),
                         "Reporter: " + reporter.brief())
+                .filter(line -> !line.isEmpty())
                 .map(line -> line.replaceAll("\\R", " "))
                 .collect(Collectors.joining("\n"));
+    }
+
+    private static String dataAccess(ProjectTerms terms) {
+        return terms.ownerData()
+                .map(data -> "Data: the owner's, "
+                        + (data.membership().isPresent() ? "encrypted to named members" : "public"))
+                .orElse(terms.privateData() ? "Data: the solvers', private" : "");
     }
 
     /** A court of language models may give seconds for evidence and appeal, which is too short for people. */
@@ -168,20 +182,27 @@ public final class ReportTrial {
                 terms.jurors());
     }
 
-    /** The filing's report, if it is one, with the jurors that are not parties. */
+    /** The filing's report, if it is one, with its jurors. */
     static Optional<ReportedProject> withJurors(Filing filing, Citation citation) {
-        List<Identity> impartial = jurors(filing.matter().terms(), citation).stream()
-                .filter(juror -> !filing.partial().contains(juror.address()))
-                .toList();
         return filing.matter()
                 .report()
                 .map(report -> new ReportedProject(
                         report.project(),
                         report.owner(),
-                        impartial,
+                        sitting(jurors(filing.matter().terms(), citation), filing.partial(), report.owner()),
                         report.bond(),
                         report.voteMillis(),
                         report.screened()));
+    }
+
+    /** REPORT-02: the reporter sits only if nobody else can. Refusing that would protect no one, since a second key could report. */
+    private static List<Identity> sitting(List<Identity> named, List<Hash> parties, Hash owner) {
+        List<Identity> impartial = named.stream()
+                .filter(juror -> !parties.contains(juror.address()))
+                .toList();
+        return impartial.isEmpty()
+                ? named.stream().filter(juror -> !juror.address().equals(owner)).toList()
+                : impartial;
     }
 
     /** Refuses a report that could not lead to a ban. Other filings always proceed. */
@@ -197,7 +218,7 @@ public final class ReportTrial {
         return report.filter(reported -> reported.jurors().isEmpty())
                 .map(reported -> new Refusal(
                         Code.NOT_AUTHORISED,
-                        "no juror could decide the report, because neither the reporter nor the owner may",
+                        "no juror could decide the report, because none is named other than the project's owner",
                         "have the guardians name jurors: court create --juror ADDRESS, then law propose --court ID"));
     }
 
