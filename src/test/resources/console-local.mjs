@@ -97,6 +97,16 @@ async function poll() {
   await see(page, 'Nothing is waiting');
 }
 
+async function amendment() {
+  const page = await enter(links[0], /ListProjects/);
+  await follow(page, '<b>Dearer');
+  await see(page, 'solver-stake changes from 50');
+  await look(page, 'amendment');
+  await press(page, 'Vote yes');
+  await sign(page);
+  await see(page, 'Amendment 1: adopted');
+}
+
 async function guide() {
   const [alice, bob] = await Promise.all(links.map(link => enter(link)));
   await see(alice, 'Approve or decline');
@@ -127,7 +137,8 @@ async function guide() {
   await see(bob, 'closed by its owner');
 
   await alice.goBack();
-  await follow(alice, /^project:/);
+  await follow(alice, /^dao:/);
+  await alice.getByRole('link', { name: /^Penguins/ }).click();
   const download = alice.waitForEvent('download');
   await follow(alice, 'Download the model');
   assert.equal(await (await download).failure(), null);
@@ -154,7 +165,7 @@ async function guide() {
 }
 
 try {
-  await { poll, guide }[scene]();
+  await { poll, amendment, guide }[scene]();
 } catch (failure) {
   problems.push(failure.stack, ...await Promise.all(opened.map(page => page.locator('body').innerText())));
 }

@@ -61,11 +61,13 @@ final class GovernanceStories {
                         "proposal create #dao --title Rent --pay bob=20")
                 .step("console approve", inConsole("alice", "proposal", "approve"))
                 .aside()
-                .commands("circle approve #proposal", "circle decline $proposal --as bob");
+                .commands("circle approve #proposal", "circle decline $proposal --as bob")
+                .given("law propose --title Dearer solver-stake=60")
+                .step("console amendment", inConsole("alice", "constitution", "no 1"));
     }
 
     /** What the confirmation says about the action's effect counts too. */
-    private static Story.Action inConsole(String name, String kind, String action) {
+    static Story.Action inConsole(String name, String kind, String action) {
         return run -> {
             Session session = run.session();
             var console = new ConsoleActions(() -> session, name, Cast.key(name), Optional.empty());

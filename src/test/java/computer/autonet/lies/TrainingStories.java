@@ -286,6 +286,8 @@ final class TrainingStories {
                         run -> submit(run, publicOrder(run, "alice").circle(run.expand("$dao"))))
                 .threaded()
                 .given("circle approve $proposal")
+                .step("console cancel", GovernanceStories.inConsole("alice", "project", "cancel"))
+                .aside()
                 .commands("proposal create $dao --title Stop --close-project #project");
     }
 

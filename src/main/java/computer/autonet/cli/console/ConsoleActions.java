@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Kind;
 import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.governance.GuardianView;
 import computer.autonet.cli.governance.Inbox;
 import computer.autonet.cli.governance.JurorView;
 import computer.autonet.cli.governance.MemberView;
@@ -84,6 +85,8 @@ public final class ConsoleActions {
             return new JurorView(session, key, id);
         } else if (id.kind() == Kind.PROJECT) {
             return new OwnerView(session, key, id, session.project(id));
+        } else if (id.kind() == Kind.CONSTITUTION) {
+            return new GuardianView(session, key);
         }
         throw PersonalView.unavailable();
     }

@@ -1,11 +1,12 @@
 package computer.autonet.cli.console;
 
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.governance.OwningOrganisation;
 import computer.autonet.cli.governance.PersonalView;
 import computer.autonet.cli.governance.SigningRequest;
 import computer.autonet.port.training.ProjectName;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.dao.ProjectMeasures;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.terminal.ProjectClosing;
@@ -13,33 +14,51 @@ import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** A project as its owner sees it in the console. */
+/** A project as its owner, or a member of the organisation that owns it, sees it in the console. */
 record OwnerView(Session session, SigningKey key, ProcessId id, ProjectState.Founded project) implements PersonalView {
     private static final String CANCEL = "cancel";
     private static final String LABEL = "Cancel the project";
+    private static final String PROPOSE = "Propose to cancel";
 
-    private boolean mayCancel() {
-        return project.owner().equals(key.identity())
-                && !(project.stage() instanceof Stage.Complete)
-                && !project.isClosing();
+    private boolean isOwn() {
+        return project.owner().equals(key.identity());
+    }
+
+    private Optional<OwningOrganisation> organisation() {
+        return OwningOrganisation.find(session, key, project.owner().address());
+    }
+
+    private Map<String, String> choices() {
+        if (project.stage() instanceof Stage.Complete || project.isClosing()) {
+            return Map.of();
+        }
+        return isOwn()
+                ? Map.of(CANCEL, LABEL)
+                : organisation().map(any -> Map.of(CANCEL, PROPOSE)).orElse(Map.of());
     }
 
     @Override
     public Report view() {
-        return new Report().with("choices", PersonalView.buttons(mayCancel() ? Map.of(CANCEL, LABEL) : Map.of()));
+        return new Report().with("choices", PersonalView.buttons(choices()));
     }
 
     @Override
     public SigningRequest prepare(String action, String text) {
-        if (!action.equals(CANCEL) || !mayCancel()) {
+        if (!choices().containsKey(action)) {
             throw PersonalView.unavailable();
+        }
+        if (!isOwn()) {
+            return organisation()
+                    .orElseThrow(PersonalView::unavailable)
+                    .propose(PROPOSE, "Cancel " + id.brief(), ProjectMeasures.close(id));
         }
         return new SigningRequest(
                 LABEL,
                 ProjectName.displayOrKind(project.terms()),
                 "",
                 List.of(ProjectClosing.effect(project), "A cancelled project cannot be continued."),
-                () -> session.submit(key, id, new ProjectCommand.Close()));
+                () -> ProjectClosing.close(session, key, id.toString()));
     }
 }

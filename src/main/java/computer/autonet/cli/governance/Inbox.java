@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Finds the proposals and trials that wait for one person. The gateway says where to look, and each item is read from a proof. After
+ * Finds the trials, amendments and proposals that wait for one person. The gateway says where to look, and each item is read from a proof. After
  * the first call, only organisations that have changed are read again. Thread-safe.
  */
 public final class Inbox {
@@ -58,7 +58,7 @@ public final class Inbox {
         this.person = person;
     }
 
-    /** Trials come first, since anybody can name a person in an organisation. Within each kind, the next deadline comes first. */
+    /** Proposals come last, since anybody can name a person in an organisation. Within each kind, the next deadline comes first. */
     public synchronized List<Report> read(Session session) {
         Session live = session.live().accept(Risk.OMISSION);
         Changes changes = live.await(live.client().changes(cursor, DaoRules.KIND));
@@ -68,7 +68,7 @@ public final class Inbox {
         cursor = changes.cursor();
         Stream<Item> proposals =
                 open.values().stream().flatMap(List::stream).flatMap(id -> proposal(session, id).stream());
-        return Stream.of(trials(session), proposals)
+        return Stream.of(trials(session), amendments(session), proposals)
                 .flatMap(items -> items.sorted(Comparator.comparingLong(Item::dueMillis)))
                 .map(item -> new Report()
                         .with("process", item.process())
@@ -151,6 +151,12 @@ public final class Inbox {
                 id, any -> OpenVote.isEligible(ProposalCommands.book(session, motion), motion, person));
     }
 
+    private Stream<Item> amendments(Session session) {
+        ProcessId id = LawCommands.constitution(session);
+        return GuardianView.waitingFor(session, person).stream()
+                .map(each -> new Item(id, each.title(), "Vote as a guardian", id, each.untilMillis()));
+    }
+
     private Stream<Item> trials(Session session) {
         Stream<Item> seats = new JuryDuty(session.client())
                 .waitingFor(person).stream()
@@ -168,7 +174,7 @@ public final class Inbox {
             return Optional.empty();
         }
         if (open.containsKey(new ProcessId(DaoRules.KIND, owner))) {
-            return Optional.of(item(report, "Read a report on your organisation's project"));
+            return Optional.of(item(report, "Answer a report on your organisation's project"));
         }
         return owner.equals(person.address())
                 ? Optional.of(item(report, "Answer a report on your project"))

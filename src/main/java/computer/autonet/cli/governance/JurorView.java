@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 public final class JurorView implements PersonalView {
     private static final String REVEAL = "reveal";
     private static final String STATE = "state";
+    private static final String PROPOSE = "Propose this statement";
 
     /** Longer private exhibits are left to {@code jury read}. */
     private static final int MAX_EXHIBIT_BYTES = 64 << 10;
@@ -62,7 +63,7 @@ public final class JurorView implements PersonalView {
                                 .map(vote -> "Your vote: " + label(vote.choice()) + ".")
                                 .orElse(""))
                 .with("choices", PersonalView.buttons(choices()))
-                .with("comments", PersonalView.buttons(mayState() ? Map.of(STATE, "Submit statement") : Map.of()));
+                .with("comments", PersonalView.buttons(statements()));
     }
 
     private List<Report> exhibits() {
@@ -95,6 +96,19 @@ public final class JurorView implements PersonalView {
         }
         return row.with("text", text)
                 .with("note", exhibit.orElseThrow().toAll() ? "" : "Not all parties could read it.");
+    }
+
+    private Map<String, String> statements() {
+        return mayState()
+                ? Map.of(STATE, "Submit statement")
+                : answeringOrganisation().map(any -> Map.of(STATE, PROPOSE)).orElse(Map.of());
+    }
+
+    private Optional<OwningOrganisation> answeringOrganisation() {
+        return trial.matter()
+                .report()
+                .filter(report -> trial.stage() == Stage.HEARING)
+                .flatMap(report -> OwningOrganisation.find(session, key, report.owner()));
     }
 
     private boolean mayState() {
@@ -174,6 +188,11 @@ public final class JurorView implements PersonalView {
                     text,
                     List.of("The statement is public, and stays in the log."),
                     () -> session.submit(key, id, new TrialCommand.Submit(text, Optional.empty())));
+        }
+        if (action.equals(STATE)) {
+            return answeringOrganisation()
+                    .orElseThrow(PersonalView::unavailable)
+                    .propose(PROPOSE, "Answer " + id.brief(), MeasureOptions.statement(session, trial.matter(), text));
         }
         if (!choices().containsKey(action)) {
             throw PersonalView.unavailable();

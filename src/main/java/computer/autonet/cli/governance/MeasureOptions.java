@@ -12,6 +12,7 @@ import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtRules;
+import computer.autonet.protocol.court.ReportTrial;
 import computer.autonet.protocol.dao.DaoRules;
 import computer.autonet.protocol.dao.ProjectMeasures;
 import computer.autonet.protocol.problem.ProblemCommand;
@@ -157,7 +158,6 @@ final class MeasureOptions {
                 LawCommands.named(session, CourtRules.KIND, court)));
     }
 
-    /** An organisation cannot sign, so its statement reaches the court with a lock, which is released at once. */
     Optional<Measure> answered(Session session, String text) {
         if (answer == null) {
             return Optional.empty();
@@ -174,12 +174,21 @@ final class MeasureOptions {
                         "FLAG_INVALID",
                         trial.brief() + " is no report of a project",
                         "see the trials with court show"));
-        return Optional.of(new Measure.Entrust(CourtCommand.lock(
+        return Optional.of(statement(session, matter, text));
+    }
+
+    /** An organisation cannot sign, so its statement reaches the court with a lock, which is released at once. */
+    static Measure.Entrust statement(Session session, Matter matter, String text) {
+        // The rules would refuse it only after the vote.
+        ReportTrial.unfitStatement(text, session.await(session.client().law())).ifPresent(refusal -> {
+            throw CliException.users(refusal.code().name(), refusal.detail(), refusal.remedy());
+        });
+        return new Measure.Entrust(CourtCommand.lock(
                 matter.court(),
                 "statement",
                 Amount.parseTokens("0.01"),
                 session.nowMillis(),
-                new CourtCommand.Answer(matter.number(), text))));
+                new CourtCommand.Answer(matter.number(), text)));
     }
 
     private SortedMap<String, Long> changes() {

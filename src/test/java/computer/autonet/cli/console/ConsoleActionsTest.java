@@ -13,6 +13,7 @@ import computer.autonet.cli.Shell;
 import computer.autonet.cli.governance.ProposalAssistant;
 import computer.autonet.cli.pipe.StandardContext;
 import computer.autonet.client.NodeGateway;
+import computer.autonet.client.Timer;
 import computer.autonet.gateway.http.Browser;
 import computer.autonet.protocol.charter.Alternative;
 import computer.autonet.protocol.charter.Measure;
@@ -21,12 +22,14 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.dao.DaoCommand;
 import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.protocol.dao.ProjectMeasures;
+import computer.autonet.protocol.project.Stage;
 import computer.autonet.service.console.ConsoleServer;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.ReportedProjects;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -244,7 +247,7 @@ class ConsoleActionsTest extends AtAShell {
 
     @Test
     @Tag("faults")
-    void membersHearOfAReportOnTheirCirclesProject() throws IOException {
+    void membersAnswerAReportOnTheirCirclesProjectAndCancelIt() throws IOException {
         nameGuardians();
         ProcessId dao = ProcessId.parse(
                 create("dao", "--name one --charter circle --set signatures=1 --member bob --fund 500"));
@@ -258,12 +261,118 @@ class ConsoleActionsTest extends AtAShell {
                 .get(0)
                 .toString();
         sign(proposal, "approve");
-        ReportedProjects.file(
-                session.client(),
-                key("alice"),
-                ProcessId.parse(view(proposal).get("project").asText()));
+        String project = view(proposal).get("project").asText();
+        String trial = ReportedProjects.file(session.client(), key("alice"), ProcessId.parse(project))
+                .toString();
+        use("stranger", Optional.empty());
+        assertThat(List.of(view(project), view(trial)))
+                .allMatch(page -> page.findValues("action").isEmpty());
+        use("bob", Optional.empty());
+        assertThat(waiting()).containsExactly("Answer a report on your organisation's project");
 
-        assertThat(waiting()).containsExactly("Read a report on your organisation's project");
+        sign(trial, "state");
+        approveNext();
+        assertThat(propose(dao, "--answer=" + trial, "x".repeat(4_001)).err()).contains("INVALID_ARGUMENT");
+        propose(dao, "--answer=" + trial, "A game");
+        approveNext();
+        assertThat(view(trial).get("exhibits").findValuesAsText("text")).endsWith("I object", "A game");
+        propose(dao, "--resume-project=" + project, "Go on");
+        assertThat(approveNext().get("stage").asText()).contains("the project is in stage");
+
+        sign(project, "cancel");
+        assertThat(session.project(ProcessId.parse(project)).stage()).isInstanceOf(Stage.Gathering.class);
+        approveNext();
+        assertThat(view(project).findValues("action")).isEmpty();
+        assertThat(session.await(session.client().account(dao.hash())).state().balance())
+                .isEqualTo(Amount.ofTokens(500));
+    }
+
+    private Shell.Ran propose(ProcessId dao, String measure, String text) {
+        return shell.run("proposal", "create", dao.toString(), "--as", "bob", "--title=Ours", measure, "--text", text);
+    }
+
+    private JsonNode approveNext() {
+        String proposal = waitingProcess("proposal:");
+        sign(proposal, "approve");
+        return view(proposal);
+    }
+
+    private String waitingProcess(String kind) {
+        return call("Waiting", Map.of()).findValuesAsText("process").stream()
+                .filter(id -> id.startsWith(kind))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    @Tag("faults")
+    void onlyGuardiansVoteOnAmendmentsAndEachOnce() throws IOException {
+        nameGuardians();
+        ok("law", "propose", "--as", "alice", "--title=Cheaper", "solver-stake=60");
+        ok("law", "propose", "--as", "bob", "--title=Clarity", "--text=Say what you mean.");
+        use("carol", Optional.empty());
+        assertThat(waiting()).containsExactly("Vote as a guardian", "Vote as a guardian");
+        String constitution = waitingProcess("constitution:");
+        assertThat(prepare(constitution, "yes 1").get("facts").toString())
+                .containsPattern("solver-stake changes from 50.* to 60");
+        assertThat(prepare(constitution, "no 2").get("subject").asText()).contains("Say what you mean.");
+
+        sign(constitution, "yes 1");
+        sign(constitution, "no 2");
+        for (String name : List.of("carol", "bob")) {
+            use(name, Optional.empty());
+            assertThat(waiting()).isEmpty();
+            assertThatThrownBy(() -> prepare(constitution, "no 1")).hasMessageStartingWith("ACTION_UNAVAILABLE");
+        }
+        use("dave", Optional.empty());
+        sign(constitution, "yes 1");
+        assertThat(view(constitution).findValuesAsText("stage")).containsExactly("adopted", "rejected");
+    }
+
+    @Test
+    @Tag("faults")
+    void inABrowserAGuardianAdoptsAnAmendment() throws IOException {
+        Browser.assumeInstalled();
+        nameGuardians();
+        ok("law", "propose", "--as", "alice", "--title=<b>Dearer", "solver-stake=60");
+        use("carol", Optional.empty());
+        sign(waitingProcess("constitution:"), "yes 1");
+        use("dave", Optional.empty());
+
+        browse("amendment");
+    }
+
+    private void browse(String scene) throws IOException {
+        try (var server = new ConsoleServer(0, () -> session, console::answer)) {
+            assertThat(Browser.run("/console-local.mjs", () -> {}, Browser.screenshots("decide"), scene, server.link()))
+                    .isEqualTo("passed\n");
+        }
+    }
+
+    @Test
+    void http32AConfirmationExpiresAfterTenMinutes() {
+        String project = project();
+        use("alice", Optional.empty());
+        JsonNode late = prepare(project, "cancel");
+        JsonNode timely = prepare(project, "cancel");
+        long entries = shell.network.entries();
+
+        setClockAhead(Duration.ofSeconds(601));
+        assertThatThrownBy(() -> console.answer("Confirm", late)).hasMessageStartingWith("CONFIRMATION_EXPIRED");
+        assertThat(shell.network.entries()).isEqualTo(entries);
+        setClockAhead(Duration.ofMinutes(9));
+        console.answer("Confirm", timely);
+        assertThat(session.project(ProcessId.parse(project)).stage()).isInstanceOf(Stage.Complete.class);
+    }
+
+    private void setClockAhead(Duration lead) {
+        var timer = (Timer) Proxy.newProxyInstance(
+                Timer.class.getClassLoader(),
+                new Class<?>[] {Timer.class},
+                (self, method, arguments) -> method.getName().equals("millis")
+                        ? Timer.MACHINE.millis() + lead.toMillis()
+                        : method.invoke(Timer.MACHINE, arguments));
+        session = new Session(session.gateway(), Shell.NOWHERE, Duration.ofMinutes(1), timer, () -> {});
     }
 
     private static Optional<ProposalAssistant> assistant(computer.autonet.port.llm.Writer writer) {
@@ -289,11 +398,7 @@ class ConsoleActionsTest extends AtAShell {
         shell.network.tickNext();
         long entries = shell.network.entries();
 
-        try (var server = new ConsoleServer(0, () -> session, console::answer)) {
-            assertThat(Browser.run(
-                            "/console-local.mjs", () -> {}, Browser.screenshots("decide"), "poll", server.link()))
-                    .isEqualTo("passed\n");
-        }
+        browse("poll");
         assertThat(shell.network.entries()).as("one comment and one vote").isEqualTo(entries + 2);
         assertThat(view(proposal).findValuesAsText("vote")).containsExactly("2 > 1");
     }

@@ -1,9 +1,9 @@
 // @ts-check
-// Proposals and trials in plain words, with the forms of a member, a juror or a party.
+// Proposals, trials and amendments in plain words, with the forms of those who decide them.
 
 import { records } from './records.js';
 import { actionForm, quote, sentence } from './signing.js';
-import { el, facts, link, section } from './view.js';
+import { el, facts, link, part, section } from './view.js';
 
 /** @typedef {import('./signing.js').Choice} Choice */
 /** @typedef {{ title: string, text: string, stage: string, project?: string, standing: string, choices: Choice[], comments: Choice[] }} View */
@@ -16,6 +16,8 @@ import { el, facts, link, section } from './view.js';
  * @typedef {View & { court: string, question: string, ruling: string,
  *   exhibits: { party: string, role: string, text?: string, blob?: string, note?: string }[],
  *   votes: { round: number, juror: string, model: string, vote: string }[] }} Trial
+ * @typedef {{ number: number, title: string, text: string, author: string, open: boolean, stage: string, facts: string[],
+ *   standing?: string, choices: Choice[] }} Amendment
  */
 
 const REFRESH_MILLIS = 3000;
@@ -80,7 +82,7 @@ export function trialPage(id, view) {
     title: view.title,
     body: [
       facts([['court', link(view.court)], ['project', view.project && link(view.project)], ['stage', readable(view.stage)], ['ruling', view.ruling]]),
-      view.question === view.title ? undefined : section('The question', quote(view.question)),
+      view.question === view.title ? undefined : section('The question', quote(view.question.replace(/(?<=[?;]) (?=P\d )/g, '\n'))),
       view.text ? section('The case', quote(view.text)) : undefined,
       section('Statements',
         el('div', {}, view.exhibits.length ? view.exhibits.map(({ party, role, text, blob, note }) => [
@@ -91,6 +93,24 @@ export function trialPage(id, view) {
       decision(id, view),
       section('Jurors', records('Jurors', ['juror', '#panel', 'language model', 'vote'],
         view.votes.map(({ round, juror, model, vote }) => [identity(juror), String(round), model, vote || 'not cast']))),
+    ],
+  };
+}
+
+/** @type {(id: string, view: { principles: string[], amendments: Amendment[] }) => import('./widgets.js').Page} */
+export function constitutionPage(id, { principles, amendments }) {
+  /** @param {Amendment} each */
+  const content = each => el('div', {},
+    el('p', { class: 'speaker' }, 'Proposed by ', identity(each.author)), quote(each.title), each.text === each.title ? undefined : quote(each.text),
+    each.open ? el('ul', {}, each.facts.map(fact => el('li', {}, fact))) : undefined,
+    each.standing && el('p', {}, each.standing), actionForm(id, each.choices));
+  const decided = amendments.filter(each => !each.open).reverse();
+  return {
+    title: 'The constitution',
+    body: [
+      el('div', {}, amendments.filter(each => each.open).map(each => section(`Open amendment ${each.number}`, content(each)))),
+      decided.length ? section('Earlier amendments', decided.map(each => part(`Amendment ${each.number}: ${each.stage}`, () => [content(each)]))) : undefined,
+      section('Principles', el('ul', {}, principles.map(text => el('li', {}, text)))),
     ],
   };
 }

@@ -2,7 +2,7 @@
 // The first script of `autonet console`. It adds the user's own pages and actions to those of a node, and then starts the shell.
 
 import { time } from './api.js';
-import { proposalPage, trialPage } from './decisions.js';
+import { constitutionPage, proposalPage, trialPage } from './decisions.js';
 import { ownedProjects } from './owner.js';
 import { pages } from './pages.js';
 import { LIST_REFRESH_MILLIS } from './projects.js';
@@ -14,6 +14,8 @@ import { el, link, part } from './view.js';
 /** @typedef {{ name: string, address: string, gateway: string, verified: boolean }} Session */
 
 const LINK = /^#\/open\/([0-9a-f]+)$/;
+
+const DECISIONS = new Map(Object.entries({ proposal: proposalPage, trial: trialPage, constitution: constitutionPage }));
 
 const publicPage = pages.process;
 const warning = el('p', { class: 'notice' }, UNVERIFIED);
@@ -33,12 +35,15 @@ async function showSession() {
   return session;
 }
 
+/** @type {(owner: string, title: string) => Promise<HTMLElement | undefined>} */
+const projectsOf = (owner, title) => ownedProjects(owner, 1, title)
+  .catch(failure => el('p', { class: 'error' }, `${title} cannot be listed. ${failure.message}`));
+
 /** @returns {Promise<Page>} */
 async function waiting() {
   const { address } = await showSession();
   /** @type {[{ items: { process: string, title: string, task: string, source: string, dueMillis: number }[] }, HTMLElement | undefined]} */
-  const [{ items }, projects] = await Promise.all([call('Waiting'),
-    ownedProjects(address, 1, 'Your projects').catch(failure => el('p', { class: 'error' }, `Your projects cannot be listed. ${failure.message}`))]);
+  const [{ items }, projects] = await Promise.all([call('Waiting'), projectsOf(address, 'Your projects')]);
   return {
     title: 'Waiting for you',
     refreshMillis: LIST_REFRESH_MILLIS,
@@ -56,7 +61,7 @@ async function waiting() {
  * @returns {Promise<Page>}
  */
 async function personalPage(id) {
-  const [kind] = id.split(':');
+  const [kind, hash] = id.split(':');
   await showSession();
   const page = await publicPage(id);
   if (!page.entries && ['project', 'proposal', 'trial'].includes(kind)) {
@@ -67,8 +72,13 @@ async function personalPage(id) {
     const [byline, figures, ...rest] = page.body.flat(2);
     return { ...page, body: [byline, figures, actionForm(id, choices), rest] };
   }
-  if (kind !== 'proposal' && kind !== 'trial') return page;
-  const own = (kind === 'proposal' ? proposalPage : trialPage)(id, await call('View', { process: id }));
+  if (kind === 'dao') {
+    const [summary, ...rest] = page.body;
+    return { ...page, body: [summary, await projectsOf(hash, 'Projects'), ...rest] };
+  }
+  const decisionPage = DECISIONS.get(kind);
+  if (!decisionPage) return page;
+  const own = decisionPage(id, await call('View', { process: id }));
   const raw = part('Show the log and the raw state', () => page.body.filter(Boolean));
   return { ...page, ...own, body: [el('div', { class: 'reading' }, own.body), el('div', { class: 'raw' }, raw)] };
 }
