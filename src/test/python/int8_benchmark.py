@@ -1,8 +1,8 @@
 """`autonet bench int8`: serve with 8-bit weights beside llama.cpp's Q8_0.
 
 Usage: int8_benchmark.py MODEL_FOLDER SCRATCH [RUNS], with a SmolLM2 model, on Linux.
-Prints the figures as JSON. Times are elapsed, include the prompt, and are medians of
-alternating runs. Prompts are random, so that none is cached.
+Prints the figures as JSON. Times are elapsed, include the prompt, and are medians.
+Runs of a workload alternate. Prompts are random, so that none is cached.
 """
 
 import http.client
@@ -119,6 +119,8 @@ class Peer(Child):
     def __init__(self) -> None:
         super().__init__(sys.executable, str(PEER))
         self.version = self.read_line()
+        # Python's own time and memory do not count against llama.cpp.
+        self.started = time.perf_counter()
         self.python_megabytes = self.peak_megabytes()
 
     def call(self, *request: object) -> float:
@@ -134,7 +136,6 @@ class Peer(Child):
 
 
 def first_token_seconds(child: Server | Peer) -> float:
-    """From the start of the process."""
     with closing(child):
         child.run(FIRST_TOKEN)
         return time.perf_counter() - child.started
@@ -157,23 +158,25 @@ def starts(model: str, file: str, runs: int) -> Figures:
     }
 
 
-def fastest_options(file: str, work: Workload) -> Options:
-    def seconds(options: Options) -> float:
+def tune(file: str, work: Workload) -> tuple[Options, float]:
+    """The peer's fastest options, and the least memory that it needs with any."""
+    candidates = work.peer_options()
+    seconds, megabytes = [], []
+    for options in candidates:
         with closing(Peer().load(file, options)) as peer:
             peer.run(FIRST_TOKEN)
-            return peer.run(work)
-
-    return min(work.peer_options(), key=seconds)
+            seconds.append(peer.run(work))
+            megabytes.append(peer.peak_megabytes() - peer.python_megabytes)
+    return candidates[seconds.index(min(seconds))], min(megabytes)
 
 
 def compare(model: str, file: str, work: Workload, runs: int) -> Figures:
     """Memory is the peak of a new process after one run, which is also the warm-up."""
-    options = fastest_options(file, work)
+    options, peer_memory = tune(file, work)
     with closing(Server(model)) as server, closing(Peer().load(file, options)) as peer:
         server.run(work)
         peer.run(work)
         memory = server.peak_megabytes()
-        peer_memory = peer.peak_megabytes() - peer.python_megabytes
         times = [(server.run(work), peer.run(work)) for _ in range(runs)]
     own, other = (median(side) for side in zip(*times, strict=True))
     return {

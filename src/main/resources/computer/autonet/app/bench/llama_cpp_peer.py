@@ -17,6 +17,8 @@ import numpy as np
 
 CONTEXT = 2048
 MAX_STREAMS = 8
+# Linux's name for an instruction set, and llama.cpp's.
+INSTRUCTIONS = {"avx2": "AVX2", "avx512f": "AVX512", "asimddp": "DOTPROD"}
 # Weight format and flash attention. The benchmark uses the fastest for one stream.
 VARIANTS = list(itertools.product(["F16", "BF16"], [False, True]))
 
@@ -76,6 +78,16 @@ def write_gguf(folder: Path, target: Path, kind: str) -> None:
     model.close()
 
 
+def require_native_build() -> None:
+    """A portable build is several times slower, and would flatter the comparison."""
+    cpu = Path("/proc/cpuinfo")
+    flags = cpu.read_text().split() if cpu.exists() else []
+    built = llama.llama_print_system_info().decode()
+    for flag, name in INSTRUCTIONS.items():
+        if flag in flags and f" {name} = 1" not in built:
+            sys.exit(f"llama.cpp was built without {name}; compile it on this machine")
+
+
 class Peer:
     def __init__(self) -> None:
         self.random = random.Random(1)
@@ -113,6 +125,8 @@ class Peer:
         options.kv_unified = True
         options.n_threads = options.n_threads_batch = threads
         for name, value in settings.items():
+            if not hasattr(options, name):
+                sys.exit(f"llama-cpp-python has no option {name}; upgrade it")
             setattr(options, name, value)
         self.context = llama.llama_init_from_model(self.model, options)
         vocabulary = llama.llama_model_get_vocab(self.model)
@@ -157,6 +171,7 @@ class Peer:
 def main() -> None:
     logging.getLogger("llama-cpp-python").setLevel(logging.ERROR)
     llama.llama_backend_init()
+    require_native_build()
     peer = Peer()
     print(llama.__version__, flush=True)
     for line in sys.stdin:
