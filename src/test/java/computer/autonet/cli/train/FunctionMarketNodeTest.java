@@ -150,6 +150,7 @@ class FunctionMarketNodeTest {
                     prompts,
                     "--max-tokens=20",
                     "--budget=1",
+                    "--max-price=0.001",
                     "--journal",
                     folder.resolve("jobs"),
                     owner);
