@@ -13,6 +13,7 @@ import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
+import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelFamily;
@@ -81,6 +82,8 @@ public final class BaseFunctions {
         BlobSource others = BlobSource.of(manifest.preprocessing(), files);
         return new LocalFunction(
                 new MarketFunction.Model(manifest),
-                BlobSource.cacheable(blob -> (manifest.frozen().containsValue(blob) ? weights : others).read(blob)));
+                BlobSource.from(
+                        BlobOrigin.LOCAL,
+                        blob -> (manifest.frozen().containsValue(blob) ? weights : others).read(blob)));
     }
 }

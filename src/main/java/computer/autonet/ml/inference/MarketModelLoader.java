@@ -2,7 +2,6 @@ package computer.autonet.ml.inference;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.language.LanguageModels;
-import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelDefinition;
@@ -42,8 +41,7 @@ public record MarketModelLoader(ModelPredictor builtIn, int threads) implements 
     /** Opens a model that {@link LanguageModels#generatesText}, which needs no other engine. */
     public static MarketModel languageModel(
             ModelManifest manifest, Parameters parameters, BlobSource blobs, int threads) {
-        ModelCache cache = blobs.isCacheable() ? ModelCache.ofUser() : ModelCache.NONE;
-        return new MarketGenerator(LanguageModels.open(download(manifest, parameters, blobs), threads, cache));
+        return new MarketGenerator(LanguageModels.open(download(manifest, parameters, blobs), threads, blobs.origin()));
     }
 
     private static SavedModel download(ModelManifest manifest, Parameters parameters, BlobSource blobs) {

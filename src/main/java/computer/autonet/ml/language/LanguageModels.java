@@ -12,10 +12,10 @@ import computer.autonet.ml.model.llama.LlamaDecoder;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.ml.training.ComputeEngine;
-import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.language.GenerationException;
 import computer.autonet.port.language.TextGenerator;
+import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
@@ -83,15 +83,15 @@ public final class LanguageModels {
 
     /** Only {@link ComputeEngine#CPU} gives the same text on every machine. */
     public static TextGenerator open(SavedModel trained, int threads, ComputeEngine engine) {
-        return open(trained, threads, engine, ModelCache.ofUser());
+        return open(trained, threads, engine, BlobOrigin.LOCAL);
     }
 
-    /** With another cache for the packed weights than the user's. */
-    public static TextGenerator open(SavedModel model, int threads, ModelCache cache) {
-        return open(model, threads, ComputeEngine.CPU, cache);
+    /** For a model that someone else may have chosen. */
+    public static TextGenerator open(SavedModel model, int threads, BlobOrigin origin) {
+        return open(model, threads, ComputeEngine.CPU, origin);
     }
 
-    private static TextGenerator open(SavedModel trained, int threads, ComputeEngine engine, ModelCache cache) {
+    private static TextGenerator open(SavedModel trained, int threads, ComputeEngine engine, BlobOrigin origin) {
         SavedModel model = GrpoFamily.withoutEnvironment(Quantization.NONE.apply(trained));
         if (!generatesText(model.manifest())
                 || !(Preprocessing.from(model.preprocessing()).input() instanceof Preprocessing.CorpusInput input)) {
@@ -103,7 +103,7 @@ public final class LanguageModels {
         Quantization quantization = Quantization.of(trained.manifest());
         requireCompatible(quantization, engine);
         var decoder = new LlamaDecoder(
-                engine.apply(new LlamaFamily().openForGeneration(model, quantization, cache, threads), threads),
+                engine.apply(new LlamaFamily().openForGeneration(model, quantization, origin, threads), threads),
                 model.parameters().toArray(),
                 threads);
         var tokenizer = new ChatTokenizer(model.preprocessing(), decoder.shape().vocabulary());

@@ -45,7 +45,7 @@ public record DerivedFile(ModelCache cache, Hash key) {
 
     /** The reader's result, or empty if the file is absent, unreadable or damaged. A damaged file is removed. */
     public <T> Optional<T> read(int sections, Function<Sections, T> reader) {
-        if (cache.maxBytes() == 0) {
+        if (!isUsable()) {
             return Optional.empty();
         }
         try (FileChannel channel = FileChannel.open(path())) {
@@ -67,7 +67,7 @@ public record DerivedFile(ModelCache cache, Hash key) {
                         .mapToLong(section -> aligned(section.length))
                         .sum();
         try {
-            if (size > cache.maxBytes() || !cache.makeRoom(size)) {
+            if (size > cache.maxBytes() || !isUsable() || !cache.makeRoom(size)) {
                 return;
             }
             Path draft = path().resolveSibling(path().getFileName() + WholeFile.sharedDraftSuffix(path()));
@@ -79,6 +79,19 @@ public record DerivedFile(ModelCache cache, Hash key) {
             }
         } catch (IOException | UncheckedIOException unwritable) {
             // The next reader computes it again.
+        }
+    }
+
+    /** Unlike a blob, this file can be forged, and may hold private weights. */
+    private boolean isUsable() {
+        if (cache.maxBytes() == 0) {
+            return false;
+        }
+        try {
+            Folders.createPrivate(cache.folder());
+            return FileAccess.isOwnPrivateFolder(cache.folder());
+        } catch (IOException inaccessible) {
+            return false;
         }
     }
 

@@ -52,6 +52,13 @@ public final class FileAccess {
         }
     }
 
+    /** Whether this process can write to a folder whose mode admits only its owner. Access control lists are not examined. */
+    static boolean isOwnPrivateFolder(Path folder) throws IOException {
+        return !supports(folder, "posix")
+                || (Files.getPosixFilePermissions(folder).equals(PosixFilePermissions.fromString("rwx------"))
+                        && Files.isWritable(folder));
+    }
+
     /** Whether Linux should run the file. Without modes, that holds for scripts and ELF programs. */
     public static boolean isExecutable(Path file) throws IOException {
         if (supports(file, "posix")) {

@@ -20,16 +20,15 @@ public interface BlobSource {
     /** This source behind the user's {@link ModelCache}. Only for files of models that are not confidential. */
     default BlobSource cached() {
         ModelCache cache = ModelCache.ofUser();
-        return cacheable(blob -> cache.read(blob.id(), blob.size(), () -> read(blob)));
+        return from(BlobOrigin.NETWORK, blob -> cache.read(blob.id(), blob.size(), () -> read(blob)));
     }
 
-    /** Whether weights that are computed from these blobs may be kept on disk. A source that wraps this one does not inherit it. */
-    default boolean isCacheable() {
-        return false;
+    /** A source that wraps this one does not inherit it. */
+    default BlobOrigin origin() {
+        return BlobOrigin.UNKNOWN;
     }
 
-    /** Marks a source whose blobs are not confidential, and match their hashes. */
-    static BlobSource cacheable(BlobSource source) {
+    static BlobSource from(BlobOrigin origin, BlobSource source) {
         return new BlobSource() {
             @Override
             public CompletionStage<byte[]> read(BlobRef blob) {
@@ -37,8 +36,8 @@ public interface BlobSource {
             }
 
             @Override
-            public boolean isCacheable() {
-                return true;
+            public BlobOrigin origin() {
+                return origin;
             }
         };
     }

@@ -11,9 +11,9 @@ import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.training.DispatchingTrainer;
-import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.TextGenerator;
+import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
@@ -116,7 +116,7 @@ class LargeModelTest {
     }
 
     private static double loss(SavedModel model, List<int[]> windows) {
-        try (TextGenerator generator = LanguageModels.open(model, Cores.DEFAULT_THREADS, ModelCache.NONE)) {
+        try (TextGenerator generator = LanguageModels.open(model, Cores.DEFAULT_THREADS, BlobOrigin.UNKNOWN)) {
             return -windows.stream()
                     .flatMap(window -> generator.score(window, 0, () -> false).stream())
                     .mapToDouble(GeneratedToken::logprob)

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +57,18 @@ class DerivedFileTest {
                                         .decode(next.apply(TEXTS.get(i).length()))
                                         .toString()))
                         .toList());
+    }
+
+    @Test
+    void aFolderThatOthersCanUseIsNeitherReadNorWritten() throws IOException {
+        write(file("a"));
+        assertThat(read(file("a"))).contains(TEXTS);
+        for (String mode : List.of("rwxrwx---", "rwxr-xr-x")) {
+            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString(mode));
+            write(file("b"));
+            assertThat(read(file("a"))).isEmpty();
+            assertThat(path("b")).doesNotExist();
+        }
     }
 
     @Test

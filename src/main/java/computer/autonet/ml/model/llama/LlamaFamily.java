@@ -6,7 +6,7 @@ import computer.autonet.ml.model.ParameterLayout;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.ReproducibleFamily;
 import computer.autonet.ml.tensor.Backend;
-import computer.autonet.port.file.ModelCache;
+import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.EncodedExamples;
@@ -71,7 +71,8 @@ public final class LlamaFamily extends ReproducibleFamily {
         LoraAdapter lora = LoraAdapter.choose(shape, request.loraRank(), request.loraTargets());
         new DecoderMemory(shape, lora, DecoderBlobs.matrixBytes(shape, checkpoint))
                 .requireGeneration(planned, Runtime.getRuntime().maxMemory());
-        return describe(request, shape, lora, new WeightCache(ModelCache.ofUser()).blobs(checkpoint));
+        return describe(
+                request, shape, lora, WeightCache.ofUser(BlobOrigin.LOCAL).blobs(checkpoint));
     }
 
     private static Design describe(Request request, DecoderShape shape, LoraAdapter lora, DecoderBlobs blobs) {
@@ -146,7 +147,7 @@ public final class LlamaFamily extends ReproducibleFamily {
 
     /** Like {@link SavedModel#open}, with weights that may be quantized and cached. The result is not for training. */
     public TrainableModel openForGeneration(
-            SavedModel model, Quantization quantization, ModelCache cache, int threads) {
+            SavedModel model, Quantization quantization, BlobOrigin origin, int threads) {
         KnownAnswer.requireOnce(this);
         ModelManifest manifest = model.manifest();
         LlamaModel outline = unloaded(manifest, model.frozen());
@@ -155,7 +156,10 @@ public final class LlamaFamily extends ReproducibleFamily {
         var memory = new DecoderMemory(outline.shape(), outline.lora(), BlobRef.totalSize(manifest.frozen()));
         memory.requireGeneration(quantization, Runtime.getRuntime().maxMemory());
         return loaded(
-                outline, DecoderWeights.open(key, model.frozen(), new WeightCache(cache), threads), memory, threads);
+                outline,
+                DecoderWeights.open(key, model.frozen(), WeightCache.ofUser(origin), threads),
+                memory,
+                threads);
     }
 
     private static LlamaModel loaded(LlamaModel outline, DecoderWeights weights, DecoderMemory memory, int threads) {

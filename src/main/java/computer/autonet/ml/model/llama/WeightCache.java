@@ -8,6 +8,7 @@ import computer.autonet.ml.tensor.ParallelLoop;
 import computer.autonet.ml.weights.StoredTensor;
 import computer.autonet.port.file.DerivedFile;
 import computer.autonet.port.file.ModelCache;
+import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.Quantization;
 import java.nio.ByteBuffer;
@@ -28,11 +29,11 @@ import java.util.stream.IntStream;
  *
  * @param minBytes smaller models are not cached
  */
-record WeightCache(ModelCache files, long minBytes) {
-    static final WeightCache NONE = new WeightCache(ModelCache.NONE, Long.MAX_VALUE);
+record WeightCache(ModelCache files, BlobOrigin origin, long minBytes) {
+    static final WeightCache NONE = new WeightCache(ModelCache.NONE, BlobOrigin.UNKNOWN, Long.MAX_VALUE);
 
-    WeightCache(ModelCache files) {
-        this(files, 128L << 20);
+    static WeightCache ofUser(BlobOrigin origin) {
+        return origin == BlobOrigin.UNKNOWN ? NONE : new WeightCache(ModelCache.ofUser(), origin, 128L << 20);
     }
 
     DecoderBlobs blobs(DecoderCheckpoint checkpoint) {
@@ -63,7 +64,8 @@ record WeightCache(ModelCache files, long minBytes) {
     }
 
     private DerivedFile file(String kind, DecoderShape shape, String source) {
-        return new DerivedFile(files, Hash.digest(kind + " " + new TreeMap<>(shape.toSettings()) + " " + source));
+        return new DerivedFile(
+                files, Hash.digest(kind + " " + origin + " " + new TreeMap<>(shape.toSettings()) + " " + source));
     }
 
     /** Hashes a packed sample with blocks in BF16, F16 and F32, so that releases that pack differently share no file. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import computer.autonet.base.Hash;
+import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.tensor.FrozenBlocks;
 import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.Int8Matrix;
@@ -12,7 +13,9 @@ import computer.autonet.ml.tensor.ParallelLoop;
 import computer.autonet.ml.weights.StoredTensor;
 import computer.autonet.port.file.DerivedFile;
 import computer.autonet.port.file.ModelCache;
+import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
@@ -40,7 +43,7 @@ class WeightCacheTest {
 
     private WeightCache cache() {
         assumeTrue(folder.toFile().getUsableSpace() > 5L << 30, "the cache needs 5 GiB of free disk");
-        return new WeightCache(new ModelCache(folder.resolve("cache"), 1 << 30), 0);
+        return new WeightCache(new ModelCache(folder.resolve("cache"), 1 << 30), BlobOrigin.LOCAL, 0);
     }
 
     private List<Path> cached() throws IOException {
@@ -85,6 +88,38 @@ class WeightCacheTest {
         for (var other : List.of(otherBlobs, otherRounding)) {
             assertThatThrownBy(() -> cache().weights(other, Map.of(), LOOP)).hasMessageContaining("lack tensor");
         }
+    }
+
+    @Test
+    void aStrangersManifestCannotNameTheWeightsOfALocalModel() throws IOException {
+        Path model = TinyLlama.write(folder.resolve("model"));
+        var checkpoint = new DecoderCheckpoint(model);
+        DecoderBlobs blobs = cache().blobs(checkpoint);
+        var key = new DecoderWeights.Key(checkpoint.shape(), blobs.references(), Quantization.NONE);
+        BlobSource network = BlobSource.of(List.of());
+        BlobOrigin own = BaseFunctions.of(model.toString(), note -> {}).blobs().origin();
+        new WeightCache(cache().files(), own, 0).weights(key, blobs.contents(), LOOP);
+        var providers = new WeightCache(cache().files(), network.cached().origin(), 0);
+
+        assertThat(cache().weights(key, Map.of(), LOOP)).isNotNull();
+        assertThatThrownBy(() -> providers.weights(key, Map.of(), LOOP)).hasMessageContaining("lack tensor");
+        assertThat(WeightCache.ofUser(network.origin())).isEqualTo(WeightCache.NONE);
+    }
+
+    @Test
+    void mappedWeightsOutliveTheirEviction() throws IOException {
+        var checkpoint = new DecoderCheckpoint(TinyLlama.write(folder.resolve("model")));
+        DecoderBlobs blobs = DecoderBlobs.encode(checkpoint.shape(), checkpoint);
+        var key = new DecoderWeights.Key(checkpoint.shape(), blobs.references(), Quantization.INT8);
+        float[][] expected = values(key.shape(), cache().weights(key, blobs.contents(), LOOP));
+        DecoderWeights mapped = cache().weights(key, Map.of(), LOOP);
+        Path file = cached().get(0);
+
+        new DerivedFile(new ModelCache(cache().files().folder(), 128), Hash.digest("newer"))
+                .write(List.of(DerivedFile.Content.of(ByteBuffer.allocate(1))));
+
+        assertThat(file).doesNotExist();
+        assertThat(values(key.shape(), mapped)).isEqualTo(expected);
     }
 
     @Test
