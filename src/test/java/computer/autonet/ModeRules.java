@@ -96,6 +96,8 @@ final class ModeRules {
                     "Oversight",
                     "ProjectReport",
                     "ProjectStatus",
+                    "ReportTrial.dataAccess",
+                    "ReportTrial.facts",
                     "SafeguardReport",
                     "TaskCommands",
                     "TrainingMeasure",
