@@ -66,6 +66,10 @@ public enum TinyCheckpoint {
     }
 
     public Path write(Path folder) throws IOException {
+        return write(folder, this == QWEN3_EMBEDDING ? "" : "model.");
+    }
+
+    public Path write(Path folder, String tensorPrefix) throws IOException {
         ObjectNode json = ((ObjectNode) JSON.readTree(config))
                 .put("num_hidden_layers", LAYERS)
                 .put("hidden_size", WIDTH)
@@ -91,7 +95,7 @@ public enum TinyCheckpoint {
             int size = Arrays.stream(shape).reduce(1, Math::multiplyExact);
             float[] values = FloatMatrix.uniform(1, size, shape.length == 1 ? 1.5 : 0.4, random)
                     .values();
-            tensors.add(new NamedTensor((this == QWEN3_EMBEDDING ? "" : "model.") + name + ".weight", shape, values));
+            tensors.add(new NamedTensor(tensorPrefix + name + ".weight", shape, values));
         });
         Files.write(folder.resolve("model.safetensors"), Safetensors.write(tensors, Map.of("format", "pt")));
         if (this == QWEN3_EMBEDDING) {

@@ -134,6 +134,14 @@ public final class ModelHub {
         }
     }
 
+    /** A file that is in the model's folder or in a cache. Never asks the Hub. */
+    Optional<Path> localFile(String model, String file) throws IOException {
+        Optional<Path> found = PathNames.isFolder(model)
+                ? Optional.of(Path.of(model, file)).filter(Files::exists)
+                : cache(model).find(file);
+        return found.isPresent() ? Optional.of(checked(found.get(), file, Long.MAX_VALUE)) : found;
+    }
+
     /** The commit of a model's cached files, if it is known and their folder passes the test. Never asks the Hub. */
     public Optional<String> cachedCommit(String model, Predicate<Path> test) throws IOException {
         HubCache cache = cache(model);

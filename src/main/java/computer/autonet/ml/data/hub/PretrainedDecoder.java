@@ -72,12 +72,6 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape,
         Path file = hub.file(name, ModelHub.CONFIG);
         LlamaConfig config = LlamaConfig.read(file);
         memoryCheck.accept(config);
-        if (PretrainedModel.isEmbeddingDecoder(name, hub)) {
-            throw new DataException(
-                    DataException.Reason.MODEL_UNSUPPORTED,
-                    name + " is an embedding model, and generates no text",
-                    "serve it, give predict a file of texts, or train a classifier with --text and --label");
-        }
         hub.file(name, ModelHub.TOKENIZER);
         for (String optional : List.of(ChatTokenizer.CONFIG, GENERATION_CONFIG, TEMPLATE)) {
             hub.optionalFile(name, optional, MAX_SMALL_FILE_BYTES);
@@ -92,7 +86,14 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape,
     }
 
     private void fetchWeights(ModelHub hub) {
-        fetchWeights(hubName.isEmpty() ? folder.toString() : hubName, hub);
+        String name = hubName.isEmpty() ? folder.toString() : hubName;
+        fetchWeights(name, hub);
+        if (PretrainedModel.isEmbeddingDecoder(name, hub)) {
+            throw new DataException(
+                    DataException.Reason.MODEL_UNSUPPORTED,
+                    name + " is an embedding model, and generates no text",
+                    "serve it, give predict a file of texts, or train a classifier with --text and --label");
+        }
     }
 
     static void fetchWeights(String name, ModelHub hub) {

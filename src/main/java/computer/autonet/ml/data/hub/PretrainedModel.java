@@ -7,6 +7,8 @@ import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.bert.Backbones;
 import computer.autonet.ml.model.bert.BertConfig;
 import computer.autonet.ml.model.bert.SentenceModules;
+import computer.autonet.ml.model.llama.DecoderCheckpoint;
+import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.ExampleSchema;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A local folder with the config, tokenizer and weights of a pretrained text encoder. */
@@ -39,7 +42,7 @@ public record PretrainedModel(Path folder) {
     /** The same for training; a {@code loraRank} above 0 needs more memory. */
     public static Path fetch(String nameOrFolder, int loraRank, ModelHub hub) {
         Path config = hub.file(nameOrFolder, ModelHub.CONFIG);
-        boolean decoder = isEmbeddingDecoder(nameOrFolder, hub);
+        boolean decoder = isPooledDecoder(nameOrFolder, hub);
         Backbones.describe(config.resolveSibling("")).requireRoom(SHORTEST_TEXT, loraRank);
         hub.file(nameOrFolder, ModelHub.TOKENIZER);
         if (hub.optionalFile(nameOrFolder, SentenceModules.MODULES, MAX_CONFIG_BYTES)
@@ -57,14 +60,40 @@ public record PretrainedModel(Path folder) {
         return config.resolveSibling("");
     }
 
-    /** Whether a model embeds texts instead of generating them. It need not be supported. Fetches only configuration files. */
+    /** Whether a model embeds texts instead of generating them. Only for a pooled decoder are the weights fetched, because they decide. */
     public static boolean isEncoder(String nameOrFolder, ModelHub hub) {
         JsonNode config = ConfigFile.read(hub.file(nameOrFolder, ModelHub.CONFIG));
-        return BertConfig.isEncoder(config.path("model_type").asText()) || isEmbeddingDecoder(nameOrFolder, hub);
+        if (!isEmbeddingDecoder(nameOrFolder, hub)) {
+            return BertConfig.isEncoder(config.path("model_type").asText());
+        }
+        fetch(nameOrFolder, 0, hub);
+        return !hasLanguageWeights(nameOrFolder, hub);
     }
 
-    /** The config of Qwen3-Embedding is that of a language model. */
+    /** The config of Qwen3-Embedding is that of a language model. A cached language model causes no request. */
     static boolean isEmbeddingDecoder(String nameOrFolder, ModelHub hub) {
+        return Backbones.hasDecoder(hub.file(nameOrFolder, ModelHub.CONFIG).resolveSibling(""))
+                && !hasLanguageWeights(nameOrFolder, hub)
+                && isPooledDecoder(nameOrFolder, hub);
+    }
+
+    /** Whether the weights are at hand, and have the prefix that transformers gives a model with an output layer. */
+    private static boolean hasLanguageWeights(String nameOrFolder, ModelHub hub) {
+        String tensor = "model.norm.weight";
+        try {
+            Optional<Path> whole = hub.localFile(nameOrFolder, ModelHub.WEIGHTS);
+            return whole.isPresent()
+                    ? Safetensors.open(whole.get()).names().contains(tensor)
+                    : hub.localFile(nameOrFolder, DecoderCheckpoint.INDEX)
+                            .filter(index ->
+                                    ConfigFile.read(index).path("weight_map").has(tensor))
+                            .isPresent();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean isPooledDecoder(String nameOrFolder, ModelHub hub) {
         Path folder = hub.file(nameOrFolder, ModelHub.CONFIG).resolveSibling("");
         return Backbones.hasDecoder(folder)
                 && hub.optionalFile(nameOrFolder, SentenceModules.MODULES, MAX_CONFIG_BYTES)

@@ -30,6 +30,7 @@ import computer.autonet.testkit.TinyCheckpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -163,6 +164,24 @@ class BackbonesTest {
         assertThat(PretrainedModel.isEncoder(name, new ModelHub(Map.of(), note -> {})))
                 .isFalse();
         assertThatThrownBy(this::design).hasMessageContaining("modules.json");
+    }
+
+    @Test
+    void aQwen3WithALanguageModelsWeightsGeneratesDespiteAPoolingAndNeedsNoHub() throws IOException {
+        Path repository = folder.resolve("hub/models--some--qwen");
+        Files.writeString(Files.createDirectories(repository.resolve("refs")).resolve("main"), "abc");
+        Path model = TinyCheckpoint.QWEN3_EMBEDDING.write(repository.resolve("snapshots/abc"), "model.");
+        TinyCheckpoint.editConfig(model, "\"tie_word_embeddings\": true");
+        List<String> notes = new ArrayList<>();
+        var hub = new ModelHub(Map.of("HF_HOME", folder.toString(), "HF_HUB_OFFLINE", "1"), notes::add);
+
+        assertThat(PretrainedModel.isEncoder(model.toString(), hub)).isFalse();
+        assertThat(LanguageModels.load(model.toString(), note -> {}).manifest().family())
+                .isEqualTo("llama");
+
+        Files.delete(model.resolve("modules.json"));
+        assertThat(PretrainedModel.isEncoder("some/qwen", hub)).isFalse();
+        assertThat(notes).isEmpty();
     }
 
     @Tag("models")
