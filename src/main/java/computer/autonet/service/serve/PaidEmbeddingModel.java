@@ -23,10 +23,8 @@ record PaidEmbeddingModel(MarketBackend market, int tokenLimit) implements Embed
     @Override
     public Result embed(List<String> texts, Runnable beforeBatch) {
         List<Result> parts = new ArrayList<>();
-        int[] all = IntStream.range(0, texts.size()).toArray();
-        for (int[] part : NeuralNetwork.split(all, i -> reservedTokens(texts.get(i)), InputBatch.MAX_TOKENS)) {
+        for (List<String> batch : requests(texts, tokenLimit)) {
             beforeBatch.run();
-            List<String> batch = Arrays.stream(part).mapToObj(texts::get).toList();
             parts.add(market.buy(
                     MarketJson.object().put("embed", true).putPOJO("texts", batch),
                     batch.size(),
@@ -43,8 +41,16 @@ record PaidEmbeddingModel(MarketBackend market, int tokenLimit) implements Embed
                 parts.stream().mapToInt(Result::tokens).sum());
     }
 
+    /** Groups the texts, in order, so that no request has more tokens than a market accepts. */
+    static List<List<String>> requests(List<String> texts, int tokenLimit) {
+        int[] all = IntStream.range(0, texts.size()).toArray();
+        return NeuralNetwork.split(all, i -> reservedTokens(texts.get(i), tokenLimit), InputBatch.MAX_TOKENS).stream()
+                .map(part -> Arrays.stream(part).mapToObj(texts::get).toList())
+                .toList();
+    }
+
     /** A token covers at least a byte. Short texts reserve more, which keeps the answer small. */
-    private int reservedTokens(String text) {
+    private static int reservedTokens(String text, int tokenLimit) {
         int bound = text.getBytes(StandardCharsets.UTF_8).length + MAX_SPECIAL_TOKENS;
         return Math.min(tokenLimit, Math.max(TextTokenizer.MAX_TOKENS, bound));
     }

@@ -50,6 +50,20 @@ class ArchitecturesTrainingTest {
         Path questions = Files.writeString(folder.resolve("questions.txt"), "77\n");
         JsonNode answers = LocalModels.predict(folder.resolve("model"), questions, "--chat", "--temperature=0");
         assertThat(answers.at("/predictions/0/text").asText()).isEqualTo("y");
+        JsonNode quantized =
+                LocalModels.predict(folder.resolve("model"), questions, "--chat", "--temperature=0", "--quantize=int8");
+        assertThat(quantized.at("/predictions/0/text").asText()).isEqualTo("y");
+    }
+
+    @Test
+    void gemmaLearnsPreferences() throws IOException {
+        Path pairs = Files.writeString(
+                folder.resolve("pairs.csv"),
+                IntStream.range(0, 40)
+                        .mapToObj(i -> i + ",yes,no")
+                        .collect(Collectors.joining("\n", "prompt,chosen,rejected\n", "\n")));
+        JsonNode result = trainAndReproduce(pairs, TinyCheckpoint.GEMMA3.write(folder.resolve("base")));
+        assertThat(result.at("/metrics/accuracy").asDouble()).isEqualTo(1);
     }
 
     @ParameterizedTest

@@ -115,6 +115,7 @@ class PatternCompilerTest {
             ^[ab]*a[ab]{40}$ ; too complex
             (((a{999}){999}){999}) ; too complex
             (((){999}){999}){999} ; too complex
+            ((((((((((((((((((((((((a+)+)+)+)+)+)+)+)+)+)+)+)+)+)+)+)+)+)+)+)+)+)+)+)+ ; too complex
             a{99999999999} ; too complex
             ^(a?){5000}$ ; too complex
             (a)\\1 ; unsupported escape \\1
@@ -126,6 +127,19 @@ class PatternCompilerTest {
             """)
     void aPatternIsRefusedWithItsCause(String pattern, String cause) {
         assertThatThrownBy(() -> automaton(schema(pattern))).hasMessageContainingAll("'pattern' at #", cause);
+    }
+
+    @Test
+    void thePatternsOfASchemaShareOneBudgetAndEqualOnesCountOnce() {
+        ObjectNode equal = JSON.createObjectNode();
+        ObjectNode different = JSON.createObjectNode();
+        for (int i = 0; i < 200; i++) {
+            equal.withObjectProperty("properties").set("p" + i, schema("^0[ab]*a[ab]{8}$"));
+            different.withObjectProperty("properties").set("p" + i, schema("^" + i + "[ab]*a[ab]{8}$"));
+        }
+        assertThat(GrammarTexts.accepts(automaton(equal), "{\"p7\": \"0abbbbbbbb\"}"))
+                .isTrue();
+        assertThatThrownBy(() -> automaton(different)).hasMessageContaining("too complex");
     }
 
     @Test

@@ -13,6 +13,7 @@ import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.model.ParameterLayout;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.SavedModel;
@@ -106,6 +107,28 @@ class DpoModelTest {
             Trainer.Measured after = model.evaluate(end.parameters(), pairs);
             assertThat(after.loss()).isLessThan(before.loss());
             assertThat(after.metric()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aCheckerWithOnlyTheBlobsReplaysALaterSegment() {
+        SavedModel start = DpoFamily.withBeta(DpoFamily.continuing(tuned(1), pairs), 0.5f);
+        var plan = new TrainingPlan(start.manifest(), 1, 4, 2, 10_000, 2);
+        TrainableModel solver = start.open(1);
+        TrainingPoint middle =
+                solver.advance(plan, TrainingPoint.start(random(2)), pairs).end();
+
+        DispatchingTrainer checker = DispatchingTrainer.withThreads(2);
+        try {
+            TrainingPoint replayed = checker.withBlobs(start.frozenSource())
+                    .advance(plan, middle, pairs)
+                    .toCompletableFuture()
+                    .join();
+            assertThat(replayed.parameters())
+                    .isEqualTo(solver.advance(plan, middle, pairs).end().parameters())
+                    .isNotEqualTo(middle.parameters());
+        } finally {
+            checker.shutDown();
         }
     }
 
