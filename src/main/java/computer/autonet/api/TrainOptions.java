@@ -229,7 +229,7 @@ public final class TrainOptions {
         return with(TrainOption.EPOCHS, value);
     }
 
-    /** For preference pairs: DPO's beta, above 0 and at most 1. */
+    /** Learns preference pairs, even beside chats, by DPO with this beta, above 0 and at most 1. */
     public TrainOptions beta(double value) {
         return with(TrainOption.BETA, value);
     }

@@ -41,16 +41,17 @@ class PreferenceTrainingTest {
     void pairsTrainABaseOrATunedModelAndVerifyRepeatsBoth() throws IOException {
         Path pairs = write("pairs.jsonl", "'chosen': 'At the depot.', 'rejected': 'Go away.'");
         Path chats = write("chats.jsonl", "'completion': 'Soon.'");
+        Path both = write("both.jsonl", "'completion': 'Soon.', 'chosen': 'At the depot.', 'rejected': 'Go away.'");
         String base = TinyLlama.write(folder.resolve("base")).toString();
 
         JsonNode first = JSON.readTree(
-                Autonet.train(options(pairs, "first").model(base).beta(0.3)).json());
+                Autonet.train(options(both, "first").model(base).beta(0.3)).json());
         assertThat(first.requiredAt("/metrics/accuracy").asDouble()).isEqualTo(1);
         assertThat(first.requiredAt("/metrics/baselineAccuracy").asDouble()).isEqualTo(0.5);
         assertThat(folder.resolve("first/README.md"))
                 .content()
                 .contains("6 preference pairs; 95% interval 61.0% to 100.0%", "dpo_beta: " + Float.toHexString(0.3f));
-        assertThat(Autonet.verify(folder.resolve("first"), pairs).json())
+        assertThat(Autonet.verify(folder.resolve("first"), both).json())
                 .containsIgnoringWhitespaces("\"reproduced\":true");
 
         TrainOptions supervised = options(chats, "second").from(folder.resolve("first"));

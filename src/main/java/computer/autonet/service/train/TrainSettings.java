@@ -142,7 +142,8 @@ public final class TrainSettings {
                 find(TrainOption.MAX_TOKENS),
                 FileOptions.of(find(TrainOption.ENCODING), find(TrainOption.SHEET)),
                 get(TrainOption.NUMERIC),
-                find(TrainOption.DATE_ORDER)));
+                find(TrainOption.DATE_ORDER),
+                has(TrainOption.BETA)));
     }
 
     SplitOptions splitting() {

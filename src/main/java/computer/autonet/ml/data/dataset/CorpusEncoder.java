@@ -4,7 +4,6 @@ import computer.autonet.base.Hash;
 import computer.autonet.ml.data.table.CorpusChat;
 import computer.autonet.ml.data.table.CorpusFile;
 import computer.autonet.ml.data.table.CorpusRecord;
-import computer.autonet.ml.data.table.ReplyRating;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
 import computer.autonet.ml.data.text.ChatTokenizer;
@@ -16,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -32,7 +30,7 @@ final class CorpusEncoder implements CorpusFile.Visitor {
     private final int startTokens;
     private final Optional<TableFile> table;
     private final boolean legacy;
-    private final Set<ReplyRating> leftOut;
+    private final CorpusProfile profile;
     private final Map<String, LineTally> omissions = new TreeMap<>();
     private final LineTally truncated = new LineTally();
     private boolean readPlainText;
@@ -47,9 +45,9 @@ final class CorpusEncoder implements CorpusFile.Visitor {
             Preprocessing.CorpusInput input,
             Optional<TableFile> table,
             boolean legacy,
-            Set<ReplyRating> leftOut,
+            CorpusProfile profile,
             Consumer<RawExample> sink) {
-        this.leftOut = leftOut;
+        this.profile = profile;
         this.table = table;
         this.legacy = legacy;
         this.tokenizer = tokenizer;
@@ -73,13 +71,13 @@ final class CorpusEncoder implements CorpusFile.Visitor {
             Map<String, byte[]> files,
             Preprocessing.CorpusInput input,
             boolean legacy,
-            Set<ReplyRating> leftOut,
+            CorpusProfile profile,
             Consumer<String> progress)
             implements ExampleSource {
         @Override
         public void forEach(Consumer<RawExample> sink) {
             try (var tokenizer = new ChatTokenizer(files, input.vocabulary())) {
-                var encoder = new CorpusEncoder(tokenizer, input, table, legacy, leftOut, sink);
+                var encoder = new CorpusEncoder(tokenizer, input, table, legacy, profile, sink);
                 file.read(encoder);
                 if (encoder.readPlainText && tokenizer.ignoresStartTokenSetting()) {
                     progress.accept("note: plain text gets no start token, because tokenizer.json adds none;"
@@ -120,7 +118,7 @@ final class CorpusEncoder implements CorpusFile.Visitor {
 
     @Override
     public void record(CorpusRecord record) {
-        if (leftOut.contains(record.rating())) {
+        if (profile.leftOut().contains(record.rating())) {
             return;
         }
         List<ChatTurn> turns = record.chat();
@@ -145,6 +143,11 @@ final class CorpusEncoder implements CorpusFile.Visitor {
         } catch (GenerationException e) {
             throw new GenerationException(e.reason(), record.place() + ": " + e.problem(), e.remedy());
         }
+    }
+
+    @Override
+    public boolean prefersPairs() {
+        return profile.prefersPairs();
     }
 
     private boolean isCompletion(CorpusRecord record, CorpusChat chat) {

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 record CorpusOpener(ReadOptions options, Optional<String> splitColumn, Consumer<String> progress) {
     DataAnalysis infer(Path path, DataPath data, Supplier<PretrainedDecoder> pretrained) {
         CorpusFile file = file(data);
-        CorpusProfile profile = profile(file);
+        CorpusProfile profile = profile(file, options.prefersPairs());
         PretrainedDecoder model = pretrained.get();
         int context = model.shape().positions();
         int maxTokens = options.maxTokens().orElse(Math.min(context, profile.defaultMaxTokens()));
@@ -33,7 +33,7 @@ record CorpusOpener(ReadOptions options, Optional<String> splitColumn, Consumer<
     /** Opens the data of a new training that starts from a model with these files. */
     DataAnalysis continueWith(Path path, DataPath data, Map<String, byte[]> files) {
         CorpusFile file = file(data);
-        CorpusProfile profile = profile(file);
+        CorpusProfile profile = profile(file, options.prefersPairs());
         return analysis(path, file, profile, withObjective(files, profile));
     }
 
@@ -61,7 +61,7 @@ record CorpusOpener(ReadOptions options, Optional<String> splitColumn, Consumer<
                     "use predict MODEL --prompt TEXT");
         }
         CorpusFile file = file(data);
-        return analysis(path, file, profile(file), files);
+        return analysis(path, file, profile(file, files.containsKey(DpoFamily.PAIRS_FILE)), files);
     }
 
     /** Whether the options or the file's form call for a language model. */
@@ -74,12 +74,12 @@ record CorpusOpener(ReadOptions options, Optional<String> splitColumn, Consumer<
     }
 
     DataSummary inspect(DataPath data) {
-        CorpusProfile profile = profile(file(data));
+        CorpusProfile profile = profile(file(data), options.prefersPairs());
         return profile.summary(options.maxTokens().orElse(profile.defaultMaxTokens()));
     }
 
-    private CorpusProfile profile(CorpusFile file) {
-        var profile = CorpusProfile.of(file);
+    private CorpusProfile profile(CorpusFile file, boolean prefersPairs) {
+        var profile = CorpusProfile.of(file, prefersPairs);
         profile.notes().forEach(note -> progress.accept("note: " + file.name() + ": " + note));
         return profile;
     }
@@ -124,7 +124,7 @@ record CorpusOpener(ReadOptions options, Optional<String> splitColumn, Consumer<
                         files,
                         input,
                         options.legacy(),
-                        profile.leftOut(),
+                        profile,
                         progress),
                 files,
                 profile.summary(input.maxTokens()));

@@ -32,6 +32,8 @@ final class CorpusProfile implements CorpusFile.Visitor {
     private final LineTally unweighted = new LineTally();
     private final LineTally pairs = new LineTally();
     private final LineTally unpaired = new LineTally();
+    private final LineTally unreadPairs = new LineTally();
+    private final boolean prefersPairs;
     private final Set<ReplyRating> ratings = EnumSet.noneOf(ReplyRating.class);
     private final Set<ReplyRating> leftOut;
     private long records;
@@ -39,17 +41,21 @@ final class CorpusProfile implements CorpusFile.Visitor {
     private long characters;
     private long chats;
 
-    private CorpusProfile(CorpusFile file, Set<ReplyRating> leftOut) {
+    private CorpusProfile(CorpusFile file, Set<ReplyRating> leftOut, boolean prefersPairs) {
+        this.prefersPairs = prefersPairs;
         this.leftOut = leftOut;
         file.read(this);
     }
 
-    /** Only the whole file shows whether a label of 0 is a rating, so such a file is read twice. */
-    static CorpusProfile of(CorpusFile file) {
-        var profile = new CorpusProfile(file, Set.of(ReplyRating.BAD));
+    /** Only the whole file shows whether a label of 0 is a rating, or whether its chats are the prompts of pairs, so such a file is read twice. */
+    static CorpusProfile of(CorpusFile file, boolean prefersPairs) {
+        var profile = new CorpusProfile(file, Set.of(ReplyRating.BAD), prefersPairs);
+        if (profile.unreadPairs.count() > 0 && (profile.hasPairs() || profile.empty.count() == profile.records)) {
+            return of(file, true);
+        }
         if (profile.ratings.containsAll(Set.of(ReplyRating.LOW, ReplyRating.GOOD))
                 && !profile.ratings.contains(ReplyRating.OTHER)) {
-            profile = new CorpusProfile(file, Set.of(ReplyRating.BAD, ReplyRating.LOW));
+            profile = new CorpusProfile(file, Set.of(ReplyRating.BAD, ReplyRating.LOW), prefersPairs);
         }
         profile.requireUsable(file);
         return profile;
@@ -58,6 +64,11 @@ final class CorpusProfile implements CorpusFile.Visitor {
     /** The ratings of the records that are not learned. */
     Set<ReplyRating> leftOut() {
         return leftOut;
+    }
+
+    @Override
+    public boolean prefersPairs() {
+        return prefersPairs;
     }
 
     boolean hasPairs() {
@@ -94,6 +105,9 @@ final class CorpusProfile implements CorpusFile.Visitor {
         record.fields()
                 .forEach((name, isRead) -> tally(isRead ? read : unread, name).add(record.line()));
         ratings.add(record.rating());
+        if (record.hasUnreadPreference()) {
+            unreadPairs.add(record.line());
+        }
         if (!record.alternatives().isEmpty()) {
             pairs.add(record.line());
             if (record.alternatives().get(0).chat().size() == 0) {
@@ -128,6 +142,10 @@ final class CorpusProfile implements CorpusFile.Visitor {
         List<String> notes = new ArrayList<>();
         if (!unread.isEmpty()) {
             notes.add("fields that are not learned: " + Cells.list(unread.keySet()));
+        }
+        if (unreadPairs.count() > 0) {
+            notes.add(unreadPairs.outOf(records, "records")
+                    + " also have a preference pair; to learn the pairs instead, by DPO, train with --beta 0.1");
         }
         if (empty.count() > 0) {
             notes.add(empty.outOf(records, "records")

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param text the column for a text model
  * @param categorical columns to read as categories, whatever their values look like
  * @param numeric columns whose numbers are used as they are, even if they look like identifiers, dates or outliers
+ * @param prefersPairs whether a preference pair takes precedence over a chat, reply or text in the same record
  */
 public record ReadOptions(
         Optional<String> label,
@@ -31,7 +32,8 @@ public record ReadOptions(
         Optional<Integer> maxTokens,
         FileOptions fileOptions,
         List<String> numeric,
-        Optional<DateOrder> dateOrder) {
+        Optional<DateOrder> dateOrder,
+        boolean prefersPairs) {
     public static final ReadOptions DEFAULTS = of(Optional.empty(), Optional.empty(), Optional.empty());
 
     public ReadOptions(
@@ -57,6 +59,33 @@ public record ReadOptions(
                 Optional.empty());
     }
 
+    public ReadOptions(
+            Optional<String> label,
+            Optional<String> text,
+            Optional<LearningTask> task,
+            List<String> ignored,
+            List<String> categorical,
+            Optional<DecimalMark> decimal,
+            Optional<Integer> imageSize,
+            Optional<Integer> maxTokens,
+            FileOptions fileOptions,
+            List<String> numeric,
+            Optional<DateOrder> dateOrder) {
+        this(
+                label,
+                text,
+                task,
+                ignored,
+                categorical,
+                decimal,
+                imageSize,
+                maxTokens,
+                fileOptions,
+                numeric,
+                dateOrder,
+                false);
+    }
+
     public static ReadOptions of(Optional<String> label, Optional<String> text, Optional<DecimalMark> decimal) {
         return new ReadOptions(
                 label, text, Optional.empty(), List.of(), List.of(), decimal, Optional.empty(), Optional.empty());
@@ -68,7 +97,18 @@ public record ReadOptions(
 
     public ReadOptions withFileOptions(FileOptions chosen) {
         return new ReadOptions(
-                label, text, task, ignored, categorical, decimal, imageSize, maxTokens, chosen, numeric, dateOrder);
+                label,
+                text,
+                task,
+                ignored,
+                categorical,
+                decimal,
+                imageSize,
+                maxTokens,
+                chosen,
+                numeric,
+                dateOrder,
+                prefersPairs);
     }
 
     /** With a model's encoding, unless the user names one. */
@@ -83,7 +123,18 @@ public record ReadOptions(
 
     public ReadOptions withDateOrder(Optional<DateOrder> order) {
         return new ReadOptions(
-                label, text, task, ignored, categorical, decimal, imageSize, maxTokens, fileOptions, numeric, order);
+                label,
+                text,
+                task,
+                ignored,
+                categorical,
+                decimal,
+                imageSize,
+                maxTokens,
+                fileOptions,
+                numeric,
+                order,
+                prefersPairs);
     }
 
     /** See {@link FileOptions#legacy}. */
@@ -107,7 +158,18 @@ public record ReadOptions(
     ReadOptions ignoring(String column) {
         List<String> more = Stream.concat(ignored.stream(), Stream.of(column)).toList();
         return new ReadOptions(
-                label, text, task, more, categorical, decimal, imageSize, maxTokens, fileOptions, numeric, dateOrder);
+                label,
+                text,
+                task,
+                more,
+                categorical,
+                decimal,
+                imageSize,
+                maxTokens,
+                fileOptions,
+                numeric,
+                dateOrder,
+                prefersPairs);
     }
 
     DataFile file(Path path, Consumer<String> notes) {

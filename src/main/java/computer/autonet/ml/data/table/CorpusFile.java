@@ -38,6 +38,9 @@ public final class CorpusFile {
         void text(String piece, boolean last);
 
         void record(CorpusRecord record);
+
+        /** Whether a record's preference pair takes precedence over a chat, reply or text beside it. */
+        boolean prefersPairs();
     }
 
     private final DataFile file;
@@ -128,7 +131,8 @@ public final class CorpusFile {
                         name() + " is a table with the columns " + Cells.list(rows.columns()),
                         "name the column to learn with --text, or call two columns prompt and completion; to learn it as running text, rename it to .txt");
             }
-            rows.forEachRecord((record, line) -> visitor.record(CorpusRecord.of(record, file, line)));
+            rows.forEachRecord(
+                    (record, line) -> visitor.record(CorpusRecord.of(record, file, line, visitor.prefersPairs())));
         }
         rows.skipped().forEach(skipped -> file.note(name() + ": " + skipped.describe()));
     }
@@ -162,7 +166,7 @@ public final class CorpusFile {
                 if (token != JsonToken.END_ARRAY) {
                     int line = json.currentTokenLocation().getLineNr();
                     text.startRow(line);
-                    visitor.record(CorpusRecord.of(JSON.readTree(json), file, line));
+                    visitor.record(CorpusRecord.of(JSON.readTree(json), file, line, visitor.prefersPairs()));
                 }
             }
         }

@@ -54,6 +54,7 @@ public final class CorpusRecord {
     private ReplyRating rating = ReplyRating.NONE;
     private String text = "";
     private boolean pair;
+    private boolean unreadPreference;
 
     private CorpusRecord(JsonNode record, String file, long line, ReaderRevision revision) {
         this.record = record;
@@ -69,10 +70,14 @@ public final class CorpusRecord {
         }
     }
 
-    /** Recognizes the record by its fields. A legacy reading knows only messages and text. */
-    static CorpusRecord of(JsonNode record, DataFile file, long line) {
+    /**
+     * Recognizes the record by its fields. A legacy reading knows only messages and text.
+     *
+     * @param prefersPairs whether a preference pair takes precedence over a chat, reply or text beside it
+     */
+    static CorpusRecord of(JsonNode record, DataFile file, long line, boolean prefersPairs) {
         var parsed = new CorpusRecord(record, file.name(), line, file.options().revision());
-        parsed.parse(file.options().legacy());
+        parsed.parse(file.options().legacy(), prefersPairs);
         return parsed;
     }
 
@@ -147,6 +152,11 @@ public final class CorpusRecord {
         return alternatives;
     }
 
+    /** Whether it has a preference pair beside the chat, reply or text that was read. */
+    public boolean hasUnreadPreference() {
+        return unreadPreference;
+    }
+
     public ReplyRating rating() {
         return rating;
     }
@@ -173,15 +183,16 @@ public final class CorpusRecord {
                         .toList());
     }
 
-    private void parse(boolean legacy) {
+    private void parse(boolean legacy, boolean prefersPairs) {
         Optional<String> list = (legacy ? CHATS.subList(0, 1) : CHATS)
                 .stream().filter(key -> get(key).isArray()).findFirst();
         Optional<List<String>> preference =
                 PREFERENCES.stream().filter(this::holdsPreference).findFirst();
-        if (preference.isPresent()) {
+        if (preference.isPresent() && (prefersPairs || !isCompleteWithoutPreference(list))) {
             addPreference(preference.get(), list);
             return;
         }
+        unreadPreference = preference.isPresent();
         if (list.isPresent()) {
             addMessages(chat, list.get());
             // ShareGPT collections routinely contain unanswered chats.
@@ -206,6 +217,14 @@ public final class CorpusRecord {
                 fields.replace(spelling(key), rating != ReplyRating.OTHER && get(key).isValueNode());
             });
         }
+    }
+
+    private boolean isCompleteWithoutPreference(Optional<String> list) {
+        return list.map(key -> !key.equals("messages")
+                        || get(key).valueStream().skip(1).map(CorpusChat::role).anyMatch(CorpusChat.ASSISTANT::equals))
+                .orElseGet(() -> namesPair(spellings.keySet())
+                        || get(TEXT).isTextual()
+                        || get(TEXT).isNull());
     }
 
     private void addSystemAndTools(CorpusChat target) {

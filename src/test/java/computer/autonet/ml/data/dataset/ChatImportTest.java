@@ -2,7 +2,9 @@ package computer.autonet.ml.data.dataset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.port.training.EncodedExamples;
@@ -15,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +42,7 @@ class ChatImportTest {
     private final List<String> notes = new ArrayList<>();
     private String template = TEMPLATE;
     private ReaderRevision revision = ReaderRevision.FOURTH;
+    private boolean prefersPairs;
     private int maxTokens = 200;
 
     /** Each example as text, with a bar before its first scored token, or between the sides of a pair. */
@@ -59,11 +63,17 @@ class ChatImportTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(maxTokens));
+                Optional.of(maxTokens),
+                FileOptions.DEFAULTS,
+                List.of(),
+                Optional.empty(),
+                prefersPairs);
         try (var importer = new DataImporter(options.atMost(revision), notes::add)) {
             EncodedExamples examples = importer.whole(
                     importer.analyzeCorpus(file, () -> PretrainedDecoder.fetch(model.toString(), notes::add)));
-            assertThat(importer.kind(file)).isEqualTo(DataKind.CORPUS);
+            if (revision == ReaderRevision.FOURTH) {
+                assertThat(importer.kind(file)).isEqualTo(DataKind.CORPUS);
+            }
             return IntStream.range(0, examples.count())
                     .mapToObj(i -> {
                         var text = new StringBuilder();
@@ -90,6 +100,33 @@ class ChatImportTest {
         assertThat(read(chat))
                 .containsExactlyInAnyOrder("f u:q;a:|f{\"n\": 1};", "f u:q;a:f{\"n\": 1};t:7call00001;a:|yes;");
         assertThat(notes).isEmpty();
+    }
+
+    @Tag("models")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "llama3_1",
+                "llama3_2",
+                "mistral_7b_v0_3",
+                "mistral_nemo",
+                "qwen2_5",
+                "qwen3",
+                "qwen3_instruct_2507",
+                "smollm3"
+            })
+    void aPublishedTemplateTeachesTheCallAndTheAnswer(String name) throws IOException {
+        String published = System.getProperty("autonet.templates", "");
+        Path file = Path.of(published, name + ".jinja");
+        assumeTrue(Files.exists(file), "set -Dautonet.templates to TRL's chat_templates");
+        template = "{% set bos_token = '<s>' %}" + Files.readString(file);
+
+        assertThat(read(TOOL_CHAT))
+                .map(example -> example.replace("<|", "<").replace("|>", ">"))
+                .map(example -> example.substring(example.lastIndexOf('|')))
+                .satisfiesExactlyInAnyOrder(
+                        call -> assertThat(call).contains("\"name\": \"f\"", "{\"n\": 1}"),
+                        answer -> assertThat(answer).contains("yes").doesNotContain("7"));
     }
 
     @Test
@@ -142,13 +179,40 @@ class ChatImportTest {
                 "{'prompt': 'q', 'chosen': 'yes', 'rejected': 'no'}",
                 "{'prompt': [ASK], 'chosen': [YES], 'rejected': [NO]}",
                 "{'chosen': [ASK, YES], 'rejected': [ASK, NO]}",
-                "{'prompt': 'q', 'chosen': [ASK, YES], 'rejected': [ASK, NO], 'messages': [ASK, YES]}",
+                "{'messages': [ASK], 'chosen': YES, 'rejected': NO}",
                 "{'conversations': [ASK], 'chosen': YES, 'rejected': NO}",
                 "{'input': {'messages': [ASK], 'tools': []}, 'preferred_output': [YES], 'non_preferred_output': [NO]}",
                 "Rejected;Question;Chosen\r\nno;q;yes\r\nsame;q;same\r\n;q;yes\r\n"
             })
     void everyUsualFormOfAPreferenceGivesTheSamePair(String content) throws IOException {
         assertThat(read(content)).containsExactly("u:q;a:yes;|u:q;a:no;");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'prompt': 'q', 'chosen': [ASK, YES], 'rejected': [ASK, NO], 'messages': [ASK, YES]}",
+                "{'conversations': [ASK, YES, ASK], 'chosen': YES, 'rejected': NO}",
+                "{'text': 'both', 'prompt': 'q', 'chosen': 'yes', 'rejected': 'no'}",
+                "prompt,response,chosen,rejected\nq,maybe,yes,no\n"
+            })
+    void aFileThatAnEarlierReaderLearnedGivesItsPairsOnlyOnRequest(String content) throws IOException {
+        revision = ReaderRevision.THIRD;
+        List<String> before = read(content);
+        revision = ReaderRevision.FOURTH;
+        assertThat(read(content)).isEqualTo(before);
+        assertThat(notes).anyMatch(note -> note.contains("--beta 0.1"));
+        prefersPairs = true;
+        assertThat(read(content)).singleElement().asString().contains("a:yes;|").endsWith("a:no;");
+    }
+
+    @Test
+    void oneUnansweredChatShowsThatAllArePrompts() throws IOException {
+        assertThat(
+                        read(
+                                "{'messages': [ASK, YES, ASK], 'chosen': YES, 'rejected': NO} {'messages': [ASK], 'chosen': YES, 'rejected': NO}"))
+                .hasSize(2)
+                .allMatch(pair -> pair.endsWith("a:no;"));
     }
 
     @Test

@@ -216,7 +216,7 @@ class TableLayoutTest {
         for (byte[] content : formats(List.of(List.of("question", "answer"), List.of("a", "b"), List.of("c", "")))) {
             Files.write(parts.resolve("part-0"), content);
             Files.write(parts.resolve("part-1"), content);
-            assertThat(CorpusProfile.of(new CorpusFile(DataFile.of(parts), Optional.empty()))
+            assertThat(CorpusProfile.of(new CorpusFile(DataFile.of(parts), Optional.empty()), false)
                             .summary(8)
                             .overview())
                     .contains("2 chats", "2 of 4 records", "left out");

@@ -15,7 +15,7 @@ class CorpusRecordTest {
     void aDocumentIsReadBesideAnAnswerThatIsNoText(String answer) throws IOException {
         var json = new ObjectMapper()
                 .readTree("{\"text\":\"In Oslo.\",\"question\":\"Where?\",\"answer\":" + answer + "}");
-        CorpusRecord record = CorpusRecord.of(json, DataFile.of(Path.of("corpus")), 1);
+        CorpusRecord record = CorpusRecord.of(json, DataFile.of(Path.of("corpus")), 1, false);
         assertThat(record.text()).isEqualTo("In Oslo.");
         assertThat(record.fields()).containsEntry("question", false);
     }
