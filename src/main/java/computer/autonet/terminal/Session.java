@@ -14,6 +14,7 @@ import computer.autonet.client.RefusedException;
 import computer.autonet.client.Risk;
 import computer.autonet.client.Subscription;
 import computer.autonet.client.Timer;
+import computer.autonet.client.TrustedCheckpoint;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.client.Unverified;
 import computer.autonet.client.Verification;
@@ -114,6 +115,13 @@ public final class Session implements AutoCloseable {
     /** This connection with proofs of another age. Closing either session closes both. */
     public Session at(Freshness freshness) {
         return view(client.at(freshness));
+    }
+
+    /** This connection with proofs from a trusted checkpoint, for a command that has no profile yet. */
+    public Session verifiedFrom(Hash checkpoint) {
+        var verification = new Verification(
+                address.toString(), Optional.of(TrustedCheckpoint.of(checkpoint)), Verification.Listener.NONE);
+        return view(new NetworkClient(client.gateway(), Witness.NONE, client.timer(), verification));
     }
 
     private NetworkClient liveClient() {

@@ -99,7 +99,17 @@ record InvitationClaim(Session session, HostPort gateway, NetworkInvitation invi
 
     /** The grant as the network has it now. */
     InvitationGrant grant() {
-        return InvitationGrant.of(session, invitation)
+        // Without validators nothing can be proved. A false grant then only gets the claim refused.
+        return grant(invitation.proofs() && session.recentCheckpoint().isPresent());
+    }
+
+    private InvitationGrant grant(boolean proved) {
+        Session reader = invitation
+                .checkpoint()
+                .filter(id -> proved)
+                .map(session::verifiedFrom)
+                .orElse(session);
+        return InvitationGrant.of(reader, invitation)
                 .orElseThrow(() -> CliException.users(
                         "INVITATION_ALTERED",
                         "the network has no grant for this invitation: it was changed, or its grant was never recorded",
@@ -152,7 +162,8 @@ record InvitationClaim(Session session, HostPort gateway, NetworkInvitation invi
                     new AccountCommand.TransferUnder(open.number(), receiver.address(), invitation.grant()));
             return open.paidTo(receiver);
         } catch (RefusedException e) {
-            InvitationGrant after = grant();
+            // INVITE-07: a lost claim deletes the new key, so the gateway's word is not enough.
+            InvitationGrant after = grant(invitation.proofs());
             if (refusal(after).isPresent()) {
                 return after;
             }
