@@ -5,30 +5,21 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
-import computer.autonet.protocol.account.AccountCommand;
-import computer.autonet.protocol.account.AccountEvent;
+import computer.autonet.port.PaymentTracer;
 import computer.autonet.protocol.earnings.Cause;
-import computer.autonet.protocol.earnings.PayOrder;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Draft;
-import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
-import computer.autonet.protocol.process.Payload;
 import computer.autonet.v1.AccountPosting;
 import computer.autonet.v1.ListEarningsRequest;
 import computer.autonet.v1.ListEarningsResponse;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Sink;
 
-/**
- * Lists the earnings and penalties in a part of an account's log (HTTP-20). Each message names the entry that sent it, so a credit
- * leads to the payer's account, and from there to the process that ordered the payment.
- */
+/** Lists the earnings and penalties in a part of an account's log (HTTP-20). */
 final class AccountEarnings {
     /** Each entry costs up to two more reads of the journal. */
     private static final int MAX_ENTRIES = 250;
@@ -67,35 +58,9 @@ final class AccountEarnings {
     }
 
     private CompletionStage<Optional<AccountPosting>> posting(Draft entry) {
-        if (entry.input() instanceof Input.FromProcess message && message.payload() instanceof Payload.Ask) {
-            for (Event event : entry.events()) {
-                if (event instanceof AccountEvent.Paid paid && !paid.amount().isZero()) {
-                    return explain(entry, paid.amount(), message, PayOrder::penalty);
-                }
-                if (event instanceof AccountEvent.Credited credited
-                        && credited.asset().isAtn()) {
-                    return origin(message)
-                            .thenCompose(payer -> payer.input() instanceof Input.FromProcess order
-                                    ? explain(entry, credited.amount(), order, pay -> pay.earning(message.index()))
-                                    : none());
-                }
-            }
-        }
-        return none();
-    }
-
-    private CompletionStage<Optional<AccountPosting>> explain(
-            Draft entry, Amount amount, Input.FromProcess order, Function<PayOrder, Optional<Cause>> meaning) {
-        if (!(order.payload() instanceof Payload.Ask ask && ask.command() instanceof AccountCommand.Pay)) {
-            return none();
-        }
-        return origin(order)
-                .thenApply(ordered -> meaning.apply(new PayOrder(genesis, order.source(), ordered, order.index()))
-                        .map(cause -> toProto(entry, amount, order.source(), cause)));
-    }
-
-    private static CompletionStage<Optional<AccountPosting>> none() {
-        return CompletableFuture.completedFuture(Optional.empty());
+        return new PaymentTracer(genesis, this::origin)
+                .trace(entry)
+                .thenApply(found -> found.map(paid -> toProto(entry, paid.amount(), paid.source(), paid.cause())));
     }
 
     private CompletionStage<Draft> origin(Input.FromProcess message) {

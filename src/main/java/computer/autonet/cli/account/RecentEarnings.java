@@ -7,16 +7,11 @@ import computer.autonet.client.Folded;
 import computer.autonet.client.Risk;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
-import computer.autonet.protocol.account.AccountCommand;
-import computer.autonet.protocol.account.AccountEvent;
-import computer.autonet.protocol.earnings.Cause;
-import computer.autonet.protocol.earnings.PayOrder;
+import computer.autonet.port.PaymentTracer;
 import computer.autonet.protocol.earnings.Reason;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Draft;
-import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
-import computer.autonet.protocol.process.Payload;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
@@ -25,16 +20,11 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 
-/** Sums the earnings and penalties in the newest entries of an account, by following each to the order that caused it (HTTP-20). */
+/** Sums the earnings and penalties in the newest entries of an account (HTTP-20). */
 public final class RecentEarnings {
     private static final int PARALLEL_READS = 16;
-
-    private record Posting(Reason reason, Amount amount) {}
 
     private final Session session;
     private final Genesis genesis;
@@ -47,13 +37,14 @@ public final class RecentEarnings {
     public Report addTo(Report report, Hash owner, int maxEntries) {
         long from = Math.max(0, session.await(session.client().account(owner)).nextSlot() - maxEntries);
         List<Draft> entries = session.await(read(session.account(owner), from, maxEntries));
+        var tracer = new PaymentTracer(genesis, this::origin);
         Map<Reason, Amount> sums = new EnumMap<>(Reason.class);
         for (int first = 0; first < entries.size(); first += PARALLEL_READS) {
             var batch = entries.subList(first, Math.min(entries.size(), first + PARALLEL_READS)).stream()
-                    .map(this::posting)
+                    .map(tracer::trace)
                     .toList();
             batch.forEach(read -> session.await(read)
-                    .ifPresent(posting -> sums.merge(posting.reason(), posting.amount(), Amount::plus)));
+                    .ifPresent(posting -> sums.merge(posting.cause().reason(), posting.amount(), Amount::plus)));
         }
         List<Report> reasons = new ArrayList<>();
         sums.forEach((reason, amount) -> reasons.add(new Report()
@@ -76,35 +67,6 @@ public final class RecentEarnings {
                 .filter(sum -> sum.getKey().isPenalty() == penalties)
                 .map(Map.Entry::getValue)
                 .reduce(Amount.ZERO, Amount::plus);
-    }
-
-    private CompletionStage<Optional<Posting>> posting(Draft entry) {
-        if (entry.input() instanceof Input.FromProcess message && message.payload() instanceof Payload.Ask) {
-            for (Event event : entry.events()) {
-                if (event instanceof AccountEvent.Paid paid && !paid.amount().isZero()) {
-                    return explain(paid.amount(), message, PayOrder::penalty);
-                }
-                if (event instanceof AccountEvent.Credited credited
-                        && credited.asset().isAtn()) {
-                    return origin(message)
-                            .thenCompose(payer ->
-                                    explain(credited.amount(), payer.input(), order -> order.earning(message.index())));
-                }
-            }
-        }
-        return CompletableFuture.completedFuture(Optional.empty());
-    }
-
-    private CompletionStage<Optional<Posting>> explain(
-            Amount amount, Input input, Function<PayOrder, Optional<Cause>> meaning) {
-        if (input instanceof Input.FromProcess order
-                && order.payload() instanceof Payload.Ask ask
-                && ask.command() instanceof AccountCommand.Pay) {
-            return origin(order)
-                    .thenApply(entry -> meaning.apply(new PayOrder(genesis, order.source(), entry, order.index()))
-                            .map(cause -> new Posting(cause.reason(), amount)));
-        }
-        return CompletableFuture.completedFuture(Optional.empty());
     }
 
     private CompletionStage<Draft> origin(Input.FromProcess message) {

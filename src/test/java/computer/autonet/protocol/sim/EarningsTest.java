@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
@@ -16,13 +17,22 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.cli.account.RecentEarnings;
 import computer.autonet.codec.Ids;
 import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.engine.work.Stake;
+import computer.autonet.port.keys.Keys;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.ScalingTerms;
+import computer.autonet.service.work.Console;
+import computer.autonet.service.work.ParticipantConfig;
+import computer.autonet.service.work.ProjectWork;
 import computer.autonet.support.JsonMappers;
+import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import computer.autonet.testkit.Collusion;
 import computer.autonet.v1.AccountPosting;
@@ -30,6 +40,8 @@ import computer.autonet.v1.AccountStake;
 import computer.autonet.v1.ListEarningsRequest;
 import computer.autonet.v1.PendingPay;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -41,9 +53,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** HTTP-20, HTTP-21: the gateway's account of earnings, penalties and pending pay agrees with the ledger. */
 @Tag("integration")
@@ -316,5 +330,51 @@ class EarningsTest {
             }
         }
         return reasons;
+    }
+
+    private static final class Printing {
+        @CommandLine.Mixin
+        final OutputOptions output = new OutputOptions();
+    }
+
+    @Test
+    void aSolverThatTrainsAndChecksPrintsOneEventWithItsWholePay() throws IOException {
+        var printed = new StringWriter();
+        var printing = new Printing();
+        new CommandLine(printing).setOut(new PrintWriter(printed)).parseArgs("--json");
+        Keys keys = new Keys() {
+            @Override
+            public List<String> names() {
+                return List.of("solver");
+            }
+
+            @Override
+            public SigningKey signer(String name) {
+                return Workshop.key(1);
+            }
+        };
+        var run = new OwnerDataWorkshop(1);
+        run.scaling = Optional.of(new ScalingTerms(0, 0, false, true, Optional.empty()));
+        run.workers = List.of(2, 3, 4, 5, 6, 7);
+        var jobs = List.of(new ParticipantConfig(Role.SOLVER, "solver", Stake.USUAL, Optional.empty()));
+        run.start()
+                .machine(1)
+                .employ(engine -> new ProjectWork(
+                                run.client(), engine, keys, jobs, Runnable::run, new Console(printing.output, true))
+                        .project(run.project()));
+        run.finish().pass(5_000);
+
+        assertThat(run.logged(run.project(), ProjectEvent.RoundSettled.class)
+                        .get(0)
+                        .earnings())
+                .filteredOn(pay -> pay.member().identity().equals(OwnerDataWorkshop.identity(1)))
+                .hasSizeGreaterThan(1);
+        List<String> earned = printed.toString()
+                .lines()
+                .filter(line -> line.contains("\"earned\""))
+                .toList();
+        assertThat(earned).singleElement().asString().contains("\"project\":", "\"who\":", "\"role\":\"solver\"");
+        assertThat(new ObjectMapper().readTree(earned.get(0)).get("amount").asDouble())
+                .isCloseTo(run.profit(1), Offset.offset(1e-9));
     }
 }
