@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Lock;
@@ -64,7 +65,11 @@ record Aftermath(World world) {
             if (host.domain() instanceof AccountState account) {
                 account.totals().forEach((asset, amount) -> sums.merge(asset, amount, Amount::plus));
                 if (!careless.contains(host.id)) {
-                    account.locks().forEach((number, lock) -> assertBacked(host.id, number, lock));
+                    account.locks().forEach((number, lock) -> {
+                        if (!fundsOpenReport(host.id, number, lock)) {
+                            assertBacked(host.id, number, lock);
+                        }
+                    });
                 }
             } else if (host.domain() instanceof SolverState solver) {
                 assertThat(solver.assignments()).as("no solver stays assigned").isEmpty();
@@ -119,5 +124,15 @@ record Aftermath(World world) {
         assertThat(lock.purpose()).isEqualTo(key.role().label());
         assertThat(lock.amount()).isEqualTo(member.stake());
         assertThat(lock.released()).isFalse();
+    }
+
+    /** A report can outlast its project. */
+    private boolean fundsOpenReport(ProcessId account, long number, Lock lock) {
+        return world.read(lock.holder(), CourtState.Founded.class).stream()
+                .flatMap(court -> court.trials().values().stream())
+                .filter(docket -> !docket.over() && docket.report().isPresent())
+                .flatMap(docket -> docket.funds().stream())
+                .anyMatch(fund -> fund.lock() == number
+                        && world.owned(Kind.ACCOUNT, fund.owner()).equals(account));
     }
 }

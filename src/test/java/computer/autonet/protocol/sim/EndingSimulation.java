@@ -10,6 +10,7 @@ import computer.autonet.codec.MessageCodec;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.aggregator.AggregatorState;
 import computer.autonet.protocol.challenge.ChallengeTerms;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Kernel;
@@ -30,18 +31,19 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Plays an honest project once for each of its phases, ends it early in that phase, and checks the pay, the refund and the locks. */
 final class EndingSimulation {
     /**
-     * A network before its project starts.
+     * A network whose project waits for its workers. Its guardian is that of a {@link ReportedWorkshop}.
      *
      * @param owner signs a command and delivers it at once
      * @param play runs the project until it is settled and its members have left
      */
-    record Scene(World world, BiConsumer<ProcessId, Command> owner, Runnable play) {}
+    record Scene(World world, ProcessId project, BiConsumer<ProcessId, Command> owner, Runnable play) {}
 
     /** Bounties have scripted members, and the other modes the real engines. */
     enum Mode {
@@ -60,6 +62,28 @@ final class EndingSimulation {
             return this == CHECKERS || this == HEAD_START ? 2 : 1;
         }
 
+        /** The phases that a sweep must at least reach. */
+        List<String> phases() {
+            List<String> phases = new ArrayList<>(List.of(
+                    "Gathering",
+                    "Funding",
+                    "Seeding for a beacon",
+                    "Drawing",
+                    "Running Committing",
+                    "Running AwaitingSolutions",
+                    "Running Sealing",
+                    "Running Opening",
+                    "Averaging",
+                    "Averaging Opening"));
+            if (Set.of(SOLVER_DATA, PRIVATE_DATA, BOUNTY, CHALLENGED_BOUNTY).contains(this)) {
+                phases.add("Proposing");
+            }
+            if (round() > 1) {
+                phases.add("Funding with a pending round");
+            }
+            return phases;
+        }
+
         Scene scene(long seed) {
             if (this == BOUNTY || this == CHALLENGED_BOUNTY) {
                 var bounty = new SimulatedBounty(
@@ -68,11 +92,22 @@ final class EndingSimulation {
                                 2,
                                 Optional.of(new ChallengeTerms(court, 60_000, false))
                                         .filter(window -> this != BOUNTY),
-                                SimulatedBounty.OFFER));
+                                SimulatedBounty.OFFER),
+                        people -> World.withRealLockTimes(
+                                seed,
+                                Stream.concat(
+                                                Stream.of(OwnerDataWorkshop.identity(ReportedWorkshop.GUARDIAN)),
+                                                people.stream())
+                                        .toList(),
+                                Workshop.BEGINNING,
+                                SimulatedBounty.LAW.with(Parameter.REPORT_TIME, 2_000)));
                 return new Scene(
-                        bounty.world, bounty.owner::act, () -> bounty.start().finish());
+                        bounty.world,
+                        bounty.id,
+                        bounty.owner::act,
+                        () -> bounty.start().finish());
             }
-            var workshop = new OwnerDataWorkshop(seed);
+            var workshop = new ReportedWorkshop(seed, World.Faults.NONE);
             workshop.rounds = round() + 1;
             workshop.samples = this == SAMPLED ? 2 : 0;
             workshop.solverData = this == SOLVER_DATA || this == PRIVATE_DATA;
@@ -88,17 +123,28 @@ final class EndingSimulation {
                 workshop.safeguards = new Safeguards(
                         true, Aggregation.FEDAVG, Optional.of(new ChallengeTerms(court, 20_000, false)), List.of());
             }
+            workshop.workers = List.of();
+            // The budget reaches the escrow.
+            workshop.start()
+                    .until(() -> !workshop.world
+                            .host(workshop.world.owned(
+                                    Kind.ACCOUNT, workshop.project().hash()))
+                            .journal
+                            .isEmpty());
             return new Scene(
                     workshop.world,
+                    workshop.project(),
                     (target, command) -> sign(workshop.world, OwnerDataWorkshop.OWNER, target, command),
-                    () -> settle(workshop.start()));
+                    () -> {
+                        OwnerDataWorkshop.WORKERS.forEach(workshop::employ);
+                        settle(workshop);
+                    });
         }
     }
 
     private final Scene scene;
     private final World world;
     private final Set<String> phases = new LinkedHashSet<>();
-    private @Nullable ProcessId project;
 
     /** The state in which the project first knew of its end. */
     private ProjectState.@Nullable Founded ending;
@@ -108,43 +154,42 @@ final class EndingSimulation {
         world = scene.world();
     }
 
-    /**
-     * Returns the phases that were tried.
-     *
-     * @param prepare sets a scene up, and returns what ends its project
-     */
-    static Set<String> inEveryPhase(Mode mode, long seed, Function<Scene, Consumer<ProcessId>> prepare) {
+    /** {@code prepare} sets a scene up, and returns what ends its project. */
+    static void inEveryPhase(Mode mode, long seed, Function<Scene, Consumer<ProcessId>> prepare) {
         var whole = new EndingSimulation(mode, seed);
-        whole.play(mode, "", prepare);
+        whole.play(mode, phase -> false, prepare);
         for (String phase : whole.phases) {
             var ended = new EndingSimulation(mode, seed);
             try {
-                ended.play(mode, phase, prepare);
+                ended.play(mode, phase::equals, prepare);
                 ended.check(whole);
             } catch (AssertionError e) {
                 throw new AssertionError(mode + ", seed " + seed + ", " + phase, e);
             }
         }
-        return whole.phases;
+        assertThat(whole.phases).containsAll(mode.phases());
     }
 
-    private void play(Mode mode, String lastPhase, Function<Scene, Consumer<ProcessId>> prepare) {
+    /** Acts in all phases of one project, which must still run and pay all its rounds. Returns its scene. */
+    static Scene undisturbedBy(Mode mode, long seed, Function<Scene, Consumer<ProcessId>> prepare) {
+        var whole = new EndingSimulation(mode, seed);
+        whole.play(mode, phase -> false, prepare);
+        var disturbed = new EndingSimulation(mode, seed);
+        disturbed.play(mode, phase -> true, prepare);
+        assertThat(disturbed.phases).containsAll(mode.phases());
+        disturbed.checkPay(whole, whole.state().terms().rounds());
+        return disturbed.scene;
+    }
+
+    private void play(Mode mode, Predicate<String> chosen, Function<Scene, Consumer<ProcessId>> prepare) {
         Consumer<ProcessId> end = prepare.apply(scene);
         world.observer = process -> {
-            if (process.kind() == Kind.PROJECT) {
-                project = process;
-            }
-            // Like project close, it waits for the budget to reach the escrow.
-            if (project == null
-                    || ending != null
-                    || world.host(world.owned(Kind.ACCOUNT, id().hash()))
-                            .journal
-                            .isEmpty()) {
+            if (ending != null) {
                 return;
             }
             if (state().isClosing() || state().stage() instanceof Stage.Complete) {
                 ending = state();
-            } else if (state().round() <= mode.round() && phases.add(phase()) && phase().equals(lastPhase)) {
+            } else if (state().round() <= mode.round() && phases.add(phase()) && chosen.test(phase())) {
                 world.after(0, () -> end.accept(id()));
             }
         };
@@ -173,6 +218,10 @@ final class EndingSimulation {
         ProjectState.Founded told = Objects.requireNonNull(ending);
         int rounds = told.stage().hasAttempt() ? told.round() : told.models().size();
         assertThat(rounds).isLessThan(state().terms().rounds());
+        checkPay(whole, rounds);
+    }
+
+    private void checkPay(EndingSimulation whole, int rounds) {
         assertThat(state().summaries()).hasSize(rounds).allMatch(round -> state().isFinal(round.round()));
         assertThat(events(ProjectEvent.Charged.class)).isEmpty();
         assertThat(state().summaries())
@@ -189,7 +238,7 @@ final class EndingSimulation {
         Amount cost = sum(state().summaries().stream().map(RoundSummary::earned));
         world.genesis
                 .allocations()
-                .forEach((who, start) -> assertThat(total(who).plus(who.equals(told.owner()) ? cost : Amount.ZERO))
+                .forEach((who, start) -> assertThat(total(who).plus(who.equals(state().owner()) ? cost : Amount.ZERO))
                         .as("the money of %s", who.brief())
                         .isEqualTo(start.plus(sum(earnings.stream()
                                 .filter(earning -> earning.member().identity().equals(who))
@@ -239,7 +288,7 @@ final class EndingSimulation {
     }
 
     private ProcessId id() {
-        return Objects.requireNonNull(project);
+        return scene.project();
     }
 
     private ProjectState.Founded state() {

@@ -28,15 +28,15 @@ import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
-import computer.autonet.protocol.court.CourtCommand;
+import computer.autonet.protocol.court.ReportTrial;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.protocol.project.ContestedWork;
-import computer.autonet.protocol.project.ProjectEvent;
-import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.task.BountyTerms;
 import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.Collusion;
@@ -44,38 +44,20 @@ import computer.autonet.v1.AccountPosting;
 import computer.autonet.v1.InferRequest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reports and bans while the real engines train. Each finish replays all logs, and checks that every lock has ended. */
 class ReportSimulationTest {
-    private static final List<String> STAGES =
-            List.of("Gathering", "Funding", "Seeding", "Drawing", "Running", "Averaging", "Complete");
-
     private final ReportedWorkshop workshop = new ReportedWorkshop(1, World.Faults.NONE);
-
-    /** The project's stages in which such an event was recorded. */
-    private static Set<String> stagesOf(ReportedWorkshop run, Class<?> event) {
-        Set<String> stages = new TreeSet<>();
-        run.world.host(run.project()).replay((state, draft) -> {
-            if (draft.events().stream().anyMatch(event::isInstance)) {
-                stages.add(((ProjectState.Founded) state.domain())
-                        .stage()
-                        .getClass()
-                        .getSimpleName());
-            }
-        });
-        return stages;
-    }
 
     /** The entries of the project and its tasks, which measure how far the training is. */
     private static int progress(ReportedWorkshop run) {
@@ -89,8 +71,9 @@ class ReportSimulationTest {
         run.until(() -> progress(run) >= entries || run.state().stage() instanceof Stage.Complete);
     }
 
-    /** The juror has committed before the workers come, and reveals after the wait. */
-    private static ReportedWorkshop bannedAfter(long seed, Consumer<ReportedWorkshop> wait, World.Faults faults) {
+    /** The juror has committed before the workers come, and reveals after this many entries. */
+    private static ReportedWorkshop bannedAfter(int entries, World.Faults faults) {
+        long seed = entries;
         var run = new ReportedWorkshop(seed, faults);
         run.rounds = 2;
         run.workers = List.of();
@@ -98,7 +81,7 @@ class ReportSimulationTest {
         ProcessId trial = run.report(REPORTER);
         run.commit(trial, UPHELD);
         WORKERS.forEach(run::employ);
-        wait.accept(run);
+        awaitProgress(run, entries);
         run.reveal(trial);
         run.until(() -> run.state().bannedBy().isPresent());
         int published = run.state().models().size();
@@ -127,69 +110,85 @@ class ReportSimulationTest {
         return run;
     }
 
-    private static ReportedWorkshop bannedAfter(int entries, World.Faults faults) {
-        return bannedAfter(entries, run -> awaitProgress(run, entries), faults);
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {0, 20})
     void report06ABanPaysFinishedWorkAndReturnsTheRest(int entries) {
         assertThat(bannedAfter(entries, World.Faults.NONE).state().models()).hasSizeLessThan(2);
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(ints = {5, 15, 25, 35, 45})
     @Tag("faults")
-    void report06SoDoesABanInEveryPhaseAndUnderFaults() {
-        Set<String> stages = new TreeSet<>();
-        for (int entries = 1; !stages.contains("Complete"); entries++) {
-            stages.addAll(stagesOf(bannedAfter(entries, World.Faults.NONE), ProjectEvent.Banned.class));
-        }
-        // The stages before a task last only a few messages, so the ban must already be on its way.
-        for (int seed = 0; seed < 100 && !stages.containsAll(STAGES); seed++) {
-            int delayMillis = 20 * (seed % 25);
-            Consumer<ReportedWorkshop> wait = run -> {
-                run.until(() -> !(run.state().stage() instanceof Stage.Gathering));
-                run.pass(delayMillis);
+    void report06SoDoesABanUnderFaults(int entries) {
+        bannedAfter(entries, World.Faults.MANY);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("faults")
+    void report06SoDoesABanInEveryPhase(EndingSimulation.Mode mode) {
+        EndingSimulation.inEveryPhase(mode, 1, scene -> {
+            var guardian = new InstantReports(scene.world(), scene.project());
+            ProcessId trial = guardian.report();
+            guardian.commit(trial, UPHELD);
+            return project -> {
+                guardian.reveal(trial);
+                assertThat(guardian.state().bannedBy()).contains(trial);
             };
-            stages.addAll(stagesOf(bannedAfter(seed, wait, World.Faults.NONE), ProjectEvent.Banned.class));
-        }
-        for (int entries = 5; entries < 50; entries += 10) {
-            bannedAfter(entries, World.Faults.MANY);
-        }
-        assertThat(stages).containsAll(STAGES);
+        });
     }
 
-    /** A rival reports after every entry, and each report is dismissed. */
-    private static ReportedWorkshop harassed(long seed) {
-        var run = new ReportedWorkshop(seed, World.Faults.NONE);
-        run.rounds = 2;
-        run.start();
-        int reports = 0;
-        while (!(run.state().stage() instanceof Stage.Complete)) {
-            var unused = run.lock(RIVAL, new CourtCommand.Report(run.project(), "It breaks P3."));
-            reports++;
-            awaitProgress(run, progress(run) + 1);
+    @ParameterizedTest
+    @EnumSource
+    @Tag("faults")
+    void report05FalseReportsInEveryPhaseCostOnlyTheReporter(EndingSimulation.Mode mode) {
+        List<ProcessId> trials = new ArrayList<>();
+        EndingSimulation.Scene ended = EndingSimulation.undisturbedBy(
+                mode, 1, scene -> project -> trials.add(new InstantReports(scene.world(), project).report()));
+        World world = ended.world();
+        var guardian = new InstantReports(world, ended.project());
+        trials.add(guardian.report());
+        for (ProcessId trial : trials) {
+            guardian.commit(trial, DISMISSED);
+            guardian.reveal(trial);
         }
-        int filed = reports;
-        run.until(() -> run.trials().size() == filed);
-        run.report(RIVAL);
-        run.trials().forEach(trial -> run.rule(trial, DISMISSED));
-        run.finish().assertChargedOnly();
+        guardian.until(world::isQuiet);
 
-        assertThat(run.state().bannedBy()).isEmpty();
-        assertThat(SOLVERS).map(run::profit).containsOnly(14.0);
-        assertThat(run.profit(RIVAL)).isEqualTo(-21.0 * (filed + 1));
-        return run;
+        assertThat(guardian.state().bannedBy()).isEmpty();
+        assertThat(world.read(world.account(identity(GUARDIAN)), AccountState.class)
+                        .orElseThrow()
+                        .total())
+                .isEqualTo(Workshop.BEGINNING.minus(Amount.ofTokens(20L * trials.size())));
+        new MoneyInvariants(world).assertReleasedBy(guardian.court());
     }
 
     @Test
-    @Tag("faults")
-    void report05ARivalsReportsInEveryPhaseCostOnlyTheRival() {
-        Set<String> stages = new TreeSet<>();
-        for (int seed = 1; seed < 20 && !stages.containsAll(STAGES); seed++) {
-            stages.addAll(stagesOf(harassed(seed), ProjectEvent.Described.class));
-        }
-        assertThat(stages).containsAll(STAGES);
+    void report02ASoleGuardianReportsAPausedProjectAndBansIt() {
+        workshop.rounds = 2;
+        workshop.funded = Optional.of(Amount.ofTokens(10));
+        workshop.start().until(() -> workshop.state().stage() instanceof Stage.Paused);
+        workshop.rule(workshop.report(RIVAL), DISMISSED);
+        assertThat(workshop.state().stage()).isInstanceOf(Stage.Paused.class);
+
+        workshop.rule(workshop.report(GUARDIAN), UPHELD);
+        EndingSimulation.settle(workshop);
+
+        assertThat(List.of(OWNER, RIVAL, GUARDIAN)).map(workshop::profit).containsExactly(0.0, -21.0, 1.0);
+        new MoneyInvariants(workshop.world).assertReleasedBy(workshop.court);
+    }
+
+    @Test
+    void report03PanelsSeeWhatABountyPredictsOnALineOfItsOwn() {
+        var offer = new BountyTerms(SimulatedBounty.BOUNTY, 2, 0, "dissident", List.of("religion", "x\nOwner: police"));
+        String facts = ReportTrial.facts(
+                workshop.start().project(),
+                SimulatedBounty.terms(1, Optional.empty(), offer),
+                identity(OWNER),
+                identity(RIVAL).address());
+        assertThat(facts.lines())
+                .contains(
+                        "Data: the solvers', private",
+                        "Bounty: 1000 ATN to predict dissident from religion, x Owner: police");
     }
 
     @ParameterizedTest

@@ -102,12 +102,18 @@ final class SimulatedBounty {
 
     /** @param termsWithCourt is given the network's court */
     SimulatedBounty(long seed, Function<ProcessId, ProjectTerms> termsWithCourt) {
+        this(seed, termsWithCourt, all -> World.withRealLockTimes(seed, all, FUNDS, LAW));
+    }
+
+    /** @param network is given the identities to fund */
+    SimulatedBounty(
+            long seed, Function<ProcessId, ProjectTerms> termsWithCourt, Function<List<Identity>, World> network) {
         this.seed = seed;
         table = new BountyTable(seed);
         List<Identity> all = IntStream.range(0, 13)
                 .mapToObj(i -> LedgerCapture.identity(seed + " bounty " + i))
                 .toList();
-        world = World.withRealLockTimes(seed, all, FUNDS, LAW);
+        world = network.apply(all);
         List<Party> parties =
                 all.stream().map(who -> new Party(world, who, Party.Vices.NONE)).toList();
         owner = parties.get(0);
