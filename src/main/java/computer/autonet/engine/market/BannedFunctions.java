@@ -35,20 +35,15 @@ final class BannedFunctions {
     /** A project without a ban that has published them too. It is remembered, because the search reads every project. */
     private Optional<ProcessId> publisher = Optional.empty();
 
-    private volatile long dueMillis = Long.MIN_VALUE;
+    private long dueMillis = Long.MIN_VALUE;
 
     BannedFunctions(NetworkClient client) {
         this.client = client.live().accept(Risk.OMISSION);
     }
 
-    /** Whether the next {@link #requireAllowed} reads the bans again. */
-    boolean isDue() {
-        return client.timer().millis() >= dueMillis;
-    }
-
     /** @throws RefusedException PROJECT_BANNED */
     synchronized void requireAllowed(SoldFunction function) {
-        if (!isDue()) {
+        if (client.timer().millis() < dueMillis) {
             return;
         }
         NetworkInfo network = await(client.network());

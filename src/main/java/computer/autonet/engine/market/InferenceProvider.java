@@ -191,7 +191,6 @@ public final class InferenceProvider implements AutoCloseable {
     public boolean isWorkingNormally() {
         MarketProvider known = position;
         return function.isPresent()
-                && !bans.isDue()
                 && !replies.isEmpty()
                 && !stale.get()
                 && known != null
