@@ -1,6 +1,7 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.data.text.ChatTokenizer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +18,12 @@ final class Int8Benchmark implements Benchmark {
 
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
-        Path model = PretrainedDecoder.fetch(MODEL, System.err::println).folder();
+        // Other processes load the model, so it need not fit in this heap.
+        var hub = new ModelHub(System.getenv(), System.err::println);
+        for (String file : List.of(ModelHub.CONFIG, ModelHub.TOKENIZER, ChatTokenizer.CONFIG)) {
+            hub.file(MODEL, file);
+        }
+        Path model = hub.file(MODEL, ModelHub.WEIGHTS).resolveSibling("");
         return CheckoutScript.figures(
                 LlamaCppPeer.interpreter(),
                 "int8_benchmark.py",
