@@ -20,9 +20,9 @@ final class Int8Benchmark implements Benchmark {
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
         // Other processes load the model, so it need not fit in this heap.
         var hub = new ModelHub(System.getenv(), System.err::println);
-        for (String file : List.of(ModelHub.CONFIG, ModelHub.TOKENIZER, ChatTokenizer.CONFIG)) {
-            hub.file(MODEL, file);
-        }
+        hub.file(MODEL, ModelHub.CONFIG);
+        hub.file(MODEL, ModelHub.TOKENIZER);
+        hub.optionalFile(MODEL, ChatTokenizer.CONFIG, 1 << 20);
         Path model = hub.file(MODEL, ModelHub.WEIGHTS).resolveSibling("");
         return CheckoutScript.figures(
                 LlamaCppPeer.interpreter(),
