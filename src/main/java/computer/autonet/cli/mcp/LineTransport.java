@@ -50,7 +50,7 @@ final class LineTransport implements McpStatelessServerTransport {
     /** Time for running calls to answer after the input has ended. */
     private static final long DRAIN_SECONDS = 60;
 
-    /** A running request. Whoever removes it from {@link #calls} completes its reply, which is empty after a cancellation. */
+    /** A running request. The thread that removes it from {@link #calls} completes its reply, which is empty after a cancellation. */
     private record Call(Future<?> task, CompletableFuture<Optional<Object>> reply) {}
 
     private final McpJsonMapper mapper;
