@@ -18,8 +18,9 @@ record BatchBenchmark(List<String> named) implements Benchmark {
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
         Set<String> parts = new LinkedHashSet<>(
-                List.of("embed-8", "embed-16-small", "embed-16", "generate-8", "generate-16-small", "generate-16"));
+                List.of("embed-8-small", "embed-8", "embed-16", "generate-8-small", "generate-8", "generate-16"));
         if (!named.isEmpty()) {
+            parts.addAll(List.of("embed-16-small", "generate-16-small"));
             parts.addAll(List.of("features-8", "embed-8-faults", "embed-16-cold"));
         }
         Benchmark.retainParts(name(), parts, named);
