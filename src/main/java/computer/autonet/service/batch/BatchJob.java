@@ -109,6 +109,11 @@ final class BatchJob implements AutoCloseable {
                 closeQuietly(market, continued ? () -> tabs.closeAll(journal) : () -> tabs.close(funds.tab()));
             }
         }
+        if (!journal.unresolved().isEmpty()) {
+            progress.accept("note: part of the budget stays reserved for "
+                    + Report.count(journal.unresolved().size(), "unanswered request")
+                    + "; only an answer before the deadline is charged");
+        }
         int maxListed = functionMarket ? MAX_LISTED_REQUESTS : Integer.MAX_VALUE;
         new PurchaseReport(journal, order.share())
                 .addTo(report.with("market", market.id()), detailed ? maxListed : MAX_PRINTED_REQUESTS);

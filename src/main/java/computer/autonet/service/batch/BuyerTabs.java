@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 public record BuyerTabs(Session session, MarketClient market, BatchOrder order, Consumer<String> progress) {
     private static final int REFUND_POLLS = 100;
     private static final long POLL_MILLIS = 100;
+    private static final String OWN_TAB = "the tab";
 
     /** A tab, and what it can still pay. */
     public record Funds(long tab, Amount available) {}
@@ -54,7 +55,7 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
         Amount amount = budget(order);
         if (journal.tab().isPresent() || journal.locks().isPresent()) {
             Amount balance = account().balance();
-            Amount available = balance.plus(closeAll(journal));
+            Amount available = balance.plus(closeAll(journal, "an earlier run's tab"));
             amount = available.isZero() || journal.tab().isEmpty() ? amount : amount.min(available);
             awaitBalance(amount.min(available));
         }
@@ -75,6 +76,10 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
 
     /** Closes the tabs of a job, and returns what they had left. */
     Amount closeAll(BatchJournal journal) {
+        return closeAll(journal, OWN_TAB);
+    }
+
+    private Amount closeAll(BatchJournal journal, String name) {
         Set<Long> tabs = new TreeSet<>();
         journal.tab().ifPresent(tab -> tabs.add(tab.number()));
         journal.locks().ifPresent(own -> {
@@ -86,7 +91,7 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
                 }
             });
         });
-        return tabs.stream().map(this::close).reduce(Amount.ZERO, Amount::plus);
+        return tabs.stream().map(tab -> close(tab, name)).reduce(Amount.ZERO, Amount::plus);
     }
 
     private boolean isOpenForPayer(MarketTab tab) {
@@ -127,9 +132,13 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
 
     /** Returns what was left; nothing if the tab is closed already. */
     Amount close(long tab) {
+        return close(tab, OWN_TAB);
+    }
+
+    private Amount close(long tab, String name) {
         try {
             Amount left = market.closeTab(order.payer().key(), tab);
-            progress.accept("closed the tab; " + left.brief() + " ATN returned");
+            progress.accept("closed " + name + "; " + left.brief() + " ATN returned");
             return left;
         } catch (RefusedException e) {
             if (!e.is(Code.NO_SUCH_LOCK)) {

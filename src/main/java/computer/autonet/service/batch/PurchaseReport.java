@@ -71,10 +71,18 @@ record PurchaseReport(BatchJournal journal, long share) {
                 || kept.stream().anyMatch(piece -> piece.sent().sampled() && !journal.isChecked(piece))) {
             return "no complete sample was recomputed, so any unchecked piece may be false";
         }
+        return sampleAssurance(checked, kept.size(), share);
+    }
+
+    /** Names the number of false pieces that a sample would probably find only if the job has that many unchecked ones. */
+    static String sampleAssurance(int checked, int pieces, long share) {
         double escapes = 1 - (double) share / Law.WHOLE;
-        long noticed = Math.max(1, (long) Math.ceil(Math.log(0.05) / Math.log(escapes)));
-        return checked + " of " + kept.size()
+        long noticed = (long) Math.ceil(Math.log(0.05) / Math.log(escapes));
+        String single = checked + " of " + pieces
                 + " pieces were recomputed here and agree. That does not prove the others: one false piece escapes with probability "
-                + Unit.SHARE.write(Law.WHOLE - share) + ", and " + noticed + " from one provider with at most 5%";
+                + Unit.SHARE.write(Law.WHOLE - share);
+        return noticed < 2 || noticed > pieces - checked
+                ? single
+                : single + ", and " + noticed + " false pieces from one provider with at most 5%";
     }
 }

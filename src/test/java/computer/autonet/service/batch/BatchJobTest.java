@@ -12,6 +12,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.codec.KnownVersions;
+import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.engine.batch.BatchRow;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.port.market.LocalFunction;
@@ -24,6 +25,7 @@ import computer.autonet.terminal.Session;
 import computer.autonet.testkit.VirtualNetwork;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,8 +60,10 @@ class BatchJobTest {
                 Optional.of(folder));
     }
 
-    private void runUntil(String message, Session session, MarketClient market) {
+    private List<String> runUntil(String message, Session session, MarketClient market) {
+        List<String> said = new ArrayList<>();
         var purchase = new BatchPurchase(session, order(Optional.of(market.id().toString())), line -> {
+            said.add(line);
             if (line.startsWith(message)) {
                 throw new IllegalStateException("stopped");
             }
@@ -68,6 +72,7 @@ class BatchJobTest {
             rows.add(new BatchRow(Bytes.EMPTY, 1, 0, Bytes.EMPTY));
             assertThatThrownBy(() -> purchase.buy(WORK, rows, results -> {})).hasMessage("stopped");
         }
+        return said;
     }
 
     @Test
@@ -89,12 +94,24 @@ class BatchJobTest {
                 runUntil("locked", session, market);
                 assertThat(market.state().tabs()).hasSize(2);
 
-                runUntil("until the result", session, market);
+                List<String> said = runUntil("until the result", session, market);
 
+                assertThat(said)
+                        .filteredOn(line -> line.startsWith("closed"))
+                        .containsExactly(
+                                "closed an earlier run's tab; 400 ATN returned", "closed the tab; 400 ATN returned");
                 assertThat(market.state().tabs()).containsOnlyKeys(other.tab());
                 assertThat(folder).isEmptyDirectory();
             }
         }
+    }
+
+    @Test
+    void theAssuranceNamesNoMoreFalsePiecesThanTheJobLeftUnchecked() {
+        assertThat(PurchaseReport.sampleAssurance(1, 2, BatchPolicy.DEFAULT_CHECK))
+                .endsWith("one false piece escapes with probability 95%");
+        assertThat(PurchaseReport.sampleAssurance(4, 63, BatchPolicy.DEFAULT_CHECK))
+                .endsWith("probability 95%, and 59 false pieces from one provider with at most 5%");
     }
 
     @Test
