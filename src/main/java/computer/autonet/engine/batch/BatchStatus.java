@@ -52,8 +52,7 @@ final class BatchStatus implements AutoCloseable {
         }
         long done = scheduler.doneRows();
         long count = job.rows().count();
-        Optional<Duration> left = scheduler.millisLeft(now).stream()
-                .filter(millis -> !scheduler.openPieces().isEmpty())
+        Optional<Duration> left = scheduler.forecastMillis(now).stream()
                 .mapToObj(millis -> Duration.ofMillis((long) millis))
                 .findFirst();
         String text = String.format(

@@ -287,8 +287,15 @@ final class PieceScheduler {
                 .average();
     }
 
+    /** The time left to show to a person. Empty until half of the providers that answer have shown their real speed. */
+    OptionalDouble forecastMillis(long now) {
+        long measured = paces.values().stream().filter(ProviderPace::isMeasured).count();
+        long steady = paces.values().stream().filter(ProviderPace::isSteady).count();
+        return 2 * steady < measured || openPieces().isEmpty() ? OptionalDouble.empty() : millisLeft(now);
+    }
+
     /** Empty until a speed is known. */
-    OptionalDouble millisLeft(long now) {
+    private OptionalDouble millisLeft(long now) {
         double mean = meanRate().orElse(0);
         double rate = 0;
         double units = unassigned.size() * unitsPerRow;

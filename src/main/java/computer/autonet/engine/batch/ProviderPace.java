@@ -5,6 +5,9 @@ final class ProviderPace {
     private static final double DECAY = 0.6;
     private static final int MAX_FAILURES = 3;
 
+    /** A first piece is small, and its time includes loading the model. By this many answers it hardly counts. */
+    private static final int STEADY_ANSWERS = 4;
+
     /** In piece times: ten minutes by default, as in MARKET-11. */
     private static final int SUSPENSION = 60;
 
@@ -12,11 +15,16 @@ final class ProviderPace {
     private double millis;
     private long lastAnswerMillis = Long.MIN_VALUE;
     private long rowLimit = Integer.MAX_VALUE;
+    private long answers;
     private int failures;
     private long restMillis = Long.MIN_VALUE;
 
     boolean isMeasured() {
         return units > 0;
+    }
+
+    boolean isSteady() {
+        return answers >= STEADY_ANSWERS;
     }
 
     /** Units per millisecond. */
@@ -37,6 +45,7 @@ final class ProviderPace {
         units = units * DECAY + pieceUnits;
         millis = millis * DECAY + (now - begun(askedMillis));
         lastAnswerMillis = now;
+        answers++;
         failures = 0;
         limitRows(rowLimit + 1 + rowLimit / 8);
     }

@@ -31,6 +31,18 @@ class PieceSchedulerTest {
     }
 
     @Test
+    void theTimeLeftIsShownOnlyOnceLoadingTheModelNoLongerDistortsIt() {
+        var job = new SimulatedJob(ROWS, 8, 1);
+        job.loadMillis = 8_000;
+
+        long end = job.run();
+
+        assertThat(job.forecasts).containsKey(60_000L);
+        job.forecasts.forEach(
+                (now, left) -> assertThat(now + left).as("end, at %d ms", now).isBetween(0.8 * end, 1.5 * end));
+    }
+
+    @Test
     void batch01AProviderThatJoinsLateGetsItsShare() {
         var job = new SimulatedJob(6_000, 2, 1);
         job.sellers.get(1).joinMillis = 100_000;

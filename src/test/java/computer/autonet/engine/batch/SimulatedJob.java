@@ -7,10 +7,12 @@ import computer.autonet.base.Hash;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -48,6 +50,12 @@ final class SimulatedJob implements RowSizes {
     int batchRows = 1;
     long longestCheckMillis;
     long checkedRows;
+
+    /** How long a seller loads the model before its first piece. */
+    long loadMillis;
+
+    /** The time left that the buyer showed, by the time at which it did. */
+    final Map<Long, Double> forecasts = new TreeMap<>();
 
     private final long count;
     private final Random random;
@@ -91,6 +99,7 @@ final class SimulatedJob implements RowSizes {
                                 new ProviderQuote(seller.address, seller.price, 4, seller.room, budget, budget, false))
                         .sorted(Comparator.comparing(ProviderQuote::price))
                         .toList());
+                scheduler.forecastMillis(now).ifPresent(left -> forecasts.put(now, left));
             }
             Stream.generate(() -> checks.areBehind(scheduler.meanRate())
                             ? Optional.<PieceScheduler.Piece>empty()
@@ -118,6 +127,7 @@ final class SimulatedJob implements RowSizes {
         seller.room = seller.room.minus(piece.reserved());
         events.add(new Due(now + WINDOW_MILLIS, () -> seller.room = seller.room.plus(piece.reserved())));
         seller.freeMillis = Math.max(seller.freeMillis, now + TRANSFER_MILLIS)
+                + (seller.rows == 0 ? loadMillis : 0)
                 + (long) (piece.units() * ROW_MILLIS * seller.slowness * random.nextDouble(0.85, 1.15));
         if (seller.freeMillis < seller.deathMillis) {
             seller.rows += piece.units();
