@@ -30,6 +30,9 @@ public final class GrpcConnector implements Connector {
     /** gRPC warns here of optional TLS providers that it does not need. Held, because a collected logger forgets its level. */
     private static final Logger TLS_PROVIDERS = Logger.getLogger("io.grpc.okhttp.internal.Platform");
 
+    /** gRPC reports here each answer that arrives after its call was cancelled, which is normal. */
+    private static final Logger STREAMS = Logger.getLogger("io.grpc.internal.AbstractClientStream");
+
     @Override
     public Session connect(GatewayAddress place, Duration timeout) {
         RemoteGateway gateway = forSession(place, timeout);
@@ -65,6 +68,7 @@ public final class GrpcConnector implements Connector {
     /** The same by other routes than this process's environment names. */
     public static RemoteGateway open(GatewayAddress place, Egress routes, Duration patience) {
         TLS_PROVIDERS.setLevel(Level.SEVERE);
+        STREAMS.setLevel(Level.WARNING);
         while (true) {
             Optional<SSLContext> tls = place.tls(routes);
             HostPort address = place.address();
