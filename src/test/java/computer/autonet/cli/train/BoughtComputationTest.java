@@ -10,8 +10,10 @@ import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Printed;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -111,6 +113,36 @@ class BoughtComputationTest {
             assertThat(bought.at("/features/computedHere").asInt(-1)).isZero();
             assertThat(bought.at("/features/reads").asInt()).isGreaterThanOrEqualTo(20);
         }
+    }
+
+    /** A module whose output is the last digit of its message's size. */
+    private static byte[] sizeDigitModule() {
+        HexFormat hex = HexFormat.of();
+        return hex.parseHex("0061736d01000000"
+                + "010c0260017f017f60027f7f017e" // types: i32 to i32, and two i32 to i64
+                + "0303020001" // functions
+                + "0503010001" // one page of memory
+                + "071b03066d656d6f7279020005616c6c6f6300000668616e646c650001" // exports: memory, alloc, handle
+                + "0a190205004180080b" // code; alloc returns 1024
+                + "110041132001410a7041306a3a000042170b" // handle stores '0' + size % 10 at 19, and returns 23 bytes
+                + "0b1d010041000b17" // data at 0
+                + hex.formatHex("{\"Output\":{\"data\":\"0\"}}".getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Test
+    void func04AWebAssemblyFunctionIsBoughtWithTheLocalBytes() throws Exception {
+        Path module = Files.write(folder.resolve("size.wasm"), sizeDigitModule());
+        List<Object> map = List.of("map", module, "--input", TrainRuns.PENGUINS, "--out");
+        program(map, folder.resolve("local.jsonl"), "--local");
+        try (Forked node = node()) {
+            program(map, folder.resolve("bought.jsonl"), owner(node), "--budget=1", "--journal", folder.resolve("j"));
+        }
+
+        assertThat(folder.resolve("bought.jsonl"))
+                .hasSameBinaryContentAs(folder.resolve("local.jsonl"))
+                .content()
+                .hasLineCount(344)
+                .contains("\"output\":1}", "\"output\":2}");
     }
 
     @Test
