@@ -6,7 +6,7 @@ final class ProviderPace {
     private static final int MAX_FAILURES = 3;
 
     /** A first piece is small, and its time includes loading the model. By this many answers it hardly counts. */
-    private static final int STEADY_ANSWERS = 4;
+    private static final int STEADY_ANSWERS = 6;
 
     /** In piece times: ten minutes by default, as in MARKET-11. */
     private static final int SUSPENSION = 60;
