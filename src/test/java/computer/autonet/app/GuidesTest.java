@@ -187,7 +187,9 @@ class GuidesTest {
         String proposal = lastId("proposal", page.commands().replace("DAO", dao));
         List<String> links = new ArrayList<>();
         for (String line : page.commands().lines().toList()) {
-            links.add(terminal.start(line).await("open ", SECONDS).strip());
+            Forked console = terminal.start(line);
+            links.add(console.await("open ", SECONDS).strip());
+            assertThat(console.text()).doesNotContain("SLF4J");
         }
 
         Runnable afterApproval = () -> assertThatCode(() -> {

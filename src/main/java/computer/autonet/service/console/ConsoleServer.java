@@ -18,6 +18,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.Materializer;
+import org.slf4j.LoggerFactory;
 
 /** Serves the console's pages on loopback, over a client's connection. */
 public final class ConsoleServer implements AutoCloseable {
@@ -41,6 +42,8 @@ public final class ConsoleServer implements AutoCloseable {
     public ConsoleServer(int port, Supplier<Session> sessions, BiFunction<String, JsonNode, Report> actions) {
         Session first = sessions.get();
         Genesis genesis = first.await(first.client().genesis());
+        // SLF4J prints warnings if one thread logs while another initializes it.
+        LoggerFactory.getILoggerFactory();
         system = ActorSystem.create(
                 Behaviors.empty(),
                 "console",
