@@ -8,6 +8,7 @@ import computer.autonet.ml.data.folder.ModelCard;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
+import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.SavedModel;
@@ -72,6 +73,9 @@ record TrainingResult(
         listener.line(
                 "predict    %s predict %s %s",
                 Program.called(), TerminalText.escape(Program.word(out.toString())), ModelCard.predictArguments(model));
+        if (model.manifest().schema().target() instanceof ExampleSchema.NextToken) {
+            listener.line("           add --chat if the model was trained on chats");
+        }
         listener.line(
                 "verify     %s verify %s%s",
                 Program.called(), TerminalText.escape(Program.word(out.toString())), verifyFlags);

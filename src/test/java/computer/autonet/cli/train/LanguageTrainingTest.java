@@ -62,7 +62,8 @@ class LanguageTrainingTest {
                 .startsWith("y");
         assertThat(Printed.by(
                         runs.command("worse", chats, "--from", tuned, "--rounds=1", "--steps=4", "--learning-rate=1")))
-                .containsPattern("training diverged.*--learning-rate");
+                .containsPattern("training diverged.*--learning-rate")
+                .contains("add --chat");
 
         Path base = tuned.resolve("base/001.safetensors");
         Files.write(base, Arrays.copyOf(Files.readAllBytes(base), 5_000));
