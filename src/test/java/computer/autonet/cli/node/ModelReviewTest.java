@@ -28,6 +28,7 @@ import computer.autonet.engine.governance.jury.ReviewGenerator;
 import computer.autonet.gateway.http.Browser;
 import computer.autonet.ml.data.NamedImages;
 import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.model.llama.DpoFamily;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.ml.selection.InitialModel;
@@ -376,7 +377,7 @@ class ModelReviewTest {
         UNREADABLE.put(strangers, new CompletableFuture<>());
         assertThat(ok("model list " + market.project()).has("unreadReviews")).isTrue();
         assertThat(reviews("model list --court " + court)).hasSize(1);
-        assertThat(ModelReview.FAMILIES).containsExactlyInAnyOrder(LlamaFamily.NAME, GrpoFamily.NAME);
+        assertThat(ModelReview.FAMILIES).containsExactlyInAnyOrder(LlamaFamily.NAME, GrpoFamily.NAME, DpoFamily.NAME);
     }
 
     @Test
