@@ -73,8 +73,7 @@ import picocli.CommandLine.Parameters;
             "proposals    1,000 members propose a payment each, at once",
             "rounds       rounds per minute with training removed, and in a JVM that has just started",
             "settle       gas and rounds per minute with a bridge; 3 minutes and needs npm, so only if named",
-            "overhead     round overhead as a percentage of training time, and a breakdown of the demo's time;",
-            "             docs/flower.py measures the same for Flower"
+            "overhead     round overhead as a percentage of training time, and a breakdown of the demo's time"
         })
 public final class BenchCommand implements Callable<Integer> {
     /** Made when they are asked for: the program's help needs none of them. */

@@ -16,10 +16,7 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * What a round of the demo takes beside its training, and where the time of the whole demo goes. docs/flower.py prints the same of the
- * same training by Flower.
- */
+/** What a round of the demo takes beside its training, and where the time of the whole demo goes. */
 final class Overhead implements Benchmark {
     /** Solvers have a minute to train, and a busy machine may take twice as long as it did when it was asked for its pace. */
     static final Duration LONGEST = Duration.ofSeconds(30);
