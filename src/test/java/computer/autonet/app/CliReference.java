@@ -1,23 +1,32 @@
 package computer.autonet.app;
 
+import computer.autonet.testkit.GeneratedPage;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
-/** Generates the reference part of docs/cli.md from the commands' help, with shared flags described once. */
+/** Generates a page for each group of commands in {@code --help}, and their index with the shared flags. */
 final class CliReference {
-    static final String HEADING = "## Shared flags\n";
+    static final Path INDEX = Path.of("docs", "cli.md");
+    static final Path FOLDER = Path.of("docs", "cli");
+    static final String HEADING = "## Commands\n";
 
     /** A flag is shared if at least this many commands describe it in the same words. */
     private static final int SHARED_BY = 3;
 
     private static final Pattern FLAG = Pattern.compile("(?m)^  (?:-\\w, |    )(--\\S+)(.*\n(?: {8,}.*\n)*)");
+    private static final Pattern GROUP = Pattern.compile("(?m)^(\\S.*):\n(  [a-z].*\n(?: .*\n)*)");
+    private static final Pattern MEMBER = Pattern.compile("(?m)^  ([a-z][a-z-]*)");
 
     private record Flag(String name, String description) {
         static Flag of(MatchResult match) {
@@ -26,47 +35,106 @@ final class CliReference {
         }
     }
 
-    private CliReference() {}
+    private record Group(String heading, List<CommandLine> commands) {
+        String file() {
+            return GeneratedPage.anchor(heading) + ".md";
+        }
+    }
 
-    static String of(List<CommandLine> commands) {
-        Map<String, String> helps = new LinkedHashMap<>();
-        commands.forEach(command -> helps.put(command.getCommandSpec().qualifiedName(), command.getUsageMessage()));
-        Map<Flag, List<MatchResult>> uses = helps.values().stream()
-                .flatMap(help -> FLAG.matcher(help).results())
+    private final List<Group> groups;
+    private final Map<String, List<MatchResult>> shared = new TreeMap<>();
+
+    CliReference(CommandLine root) {
+        this.groups = GROUP.matcher(root.getUsageMessage())
+                .results()
+                .map(group -> new Group(
+                        group.group(1),
+                        MEMBER.matcher(group.group(2))
+                                .results()
+                                .map(name -> Objects.requireNonNull(
+                                        root.getSubcommands().get(name.group(1))))
+                                .toList()))
+                .toList();
+        Map<Flag, List<MatchResult>> uses = runnable(root)
+                .flatMap(command -> FLAG.matcher(command.getUsageMessage()).results())
                 .collect(Collectors.groupingBy(Flag::of, LinkedHashMap::new, Collectors.toList()));
         // Of several flags with one name, only the most common is shared.
-        Map<String, List<MatchResult>> shared = new TreeMap<>();
         uses.forEach((flag, matches) -> {
             if (matches.size() >= SHARED_BY) {
                 shared.merge(flag.name(), matches, (one, other) -> one.size() >= other.size() ? one : other);
             }
         });
+    }
 
-        var page = new StringBuilder(HEADING)
+    /** The command and those below it, without the ones that only list subcommands. */
+    static Stream<CommandLine> runnable(CommandLine command) {
+        boolean runs = command.getSubcommands().isEmpty() || command.getCommand() instanceof Callable;
+        return Stream.concat(
+                runs ? Stream.of(command) : Stream.empty(),
+                command.getSubcommands().values().stream().distinct().flatMap(CliReference::runnable));
+    }
+
+    /** The index from {@link #HEADING} on. It has an anchor for each command, so links to it survive a change of groups. */
+    String index() {
+        var page = new StringBuilder(HEADING).append(GeneratedPage.notice(HelpTest.class));
+        for (Group group : groups) {
+            page.append("\n### ").append(group.heading()).append('\n');
+            page.append(GeneratedPage.tableHead("command", "purpose", "help"));
+            for (CommandLine command : group.commands()) {
+                page.append(GeneratedPage.row(
+                        "`" + command.getCommandName() + "`",
+                        GeneratedPage.escape(purpose(command)),
+                        runnable(command).map(each -> link(group, each)).collect(Collectors.joining(", "))));
+            }
+        }
+        page.append("\n## Shared flags\n")
                 .append(
                         "A flag that a command's usage lists without describing it has the meaning given here.\n\n```\n");
         shared.forEach((name, matches) -> page.append(name)
                 .append("\n    ")
                 .append(matches.get(0).group(2).strip().replaceAll("\n +", "\n    "))
                 .append('\n'));
-        page.append("```\n\n## Commands\n");
-        helps.forEach((name, help) -> {
-            String own = FLAG.matcher(help).replaceAll(match -> {
-                List<MatchResult> common = shared.get(match.group(1));
-                return common != null && Flag.of(common.get(0)).equals(Flag.of(match))
-                        ? ""
-                        : Matcher.quoteReplacement(match.group());
-            });
-            page.append("\n### ")
-                    .append(name)
-                    .append("\n```\n")
-                    .append(withoutEmptySections(own))
-                    .append("```\n");
-        });
-        return page.toString();
+        return page.append("```\n").toString();
     }
 
-    private static String withoutEmptySections(String help) {
-        return help.replaceAll("(?<=\n)\n\\S.*:\n(?=\n|\\z)", "");
+    private static String purpose(CommandLine command) {
+        var usage = command.getCommandSpec().usageMessage();
+        String first = (usage.header().length > 0 ? usage.header() : usage.description())[0];
+        return first.replaceFirst("(?s)(%n|\n).*", "").replace("%%", "%");
+    }
+
+    private static String link(Group group, CommandLine command) {
+        String name = command.getCommandSpec().qualifiedName();
+        String anchor = GeneratedPage.anchor(name);
+        return "<a id=\"%s\"></a>[%s](cli/%s#%s)"
+                .formatted(anchor, name.replaceFirst("^autonet (\\S+ )?", ""), group.file(), anchor);
+    }
+
+    Map<Path, String> pages() {
+        Map<Path, String> pages = new LinkedHashMap<>();
+        groups.forEach(group -> pages.put(FOLDER.resolve(group.file()), page(group)));
+        return pages;
+    }
+
+    private String page(Group group) {
+        return "# " + group.heading() + "\n" + GeneratedPage.notice(HelpTest.class)
+                + "\n[The command line](../cli.md) lists all commands. A flag that is not described here is one of the "
+                + "[shared flags](../cli.md#shared-flags).\n"
+                + group.commands().stream()
+                        .flatMap(CliReference::runnable)
+                        .map(command -> "\n## " + command.getCommandSpec().qualifiedName() + "\n```\n"
+                                + withoutSharedFlags(command.getUsageMessage()) + "```\n")
+                        .collect(Collectors.joining());
+    }
+
+    /** Also removes the sections that become empty. */
+    private String withoutSharedFlags(String help) {
+        String own = FLAG.matcher(help).replaceAll(match -> {
+            List<MatchResult> common = shared.get(match.group(1));
+            return common != null && Flag.of(common.get(0)).equals(Flag.of(match))
+                    ? ""
+                    : Matcher.quoteReplacement(match.group());
+        });
+        return own.replaceAll("(?<=\n)\n\\S.*:\n(?=\n|\\z)", "");
     }
 }

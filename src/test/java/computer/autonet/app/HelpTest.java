@@ -2,14 +2,16 @@ package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.testkit.Checkout;
+import computer.autonet.testkit.GeneratedPage;
 import computer.autonet.testkit.Printed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -143,23 +145,24 @@ class HelpTest {
                 .containsKeys("export", "verify");
     }
 
-    /** The page is for readers without the program; it shows what the program prints. */
+    /** The pages are for readers without the program; they show what the program prints. */
     @Test
     void helpInTheDocumentationIsWhatIsPrinted() throws IOException {
-        Path file = Path.of("docs", "cli.md");
-        String page = Files.readString(file);
-        // A command that only names a group has nothing to explain.
-        String reference = CliReference.of(all(LINE)
-                .filter(command -> command.getSubcommands().isEmpty() || command.getCommand() instanceof Callable)
-                .distinct()
-                .toList());
-        String expected = page.substring(0, page.indexOf(CliReference.HEADING)) + reference;
-        if (Boolean.getBoolean("autonet.write-docs")) {
-            Files.writeString(file, expected);
+        var reference = new CliReference(LINE);
+        String index = Files.readString(CliReference.INDEX);
+        String introduction = index.substring(0, index.indexOf(CliReference.HEADING));
+        GeneratedPage.check(CliReference.INDEX, introduction + reference.index(), HelpTest.class);
+
+        Map<Path, String> pages = reference.pages();
+        for (Map.Entry<Path, String> page : pages.entrySet()) {
+            GeneratedPage.check(page.getKey(), page.getValue(), HelpTest.class);
         }
-        assertThat(file)
-                .as("regenerate it: ./autonet test -Dtest=HelpTest -Dautonet.write-docs=true")
-                .usingCharset(StandardCharsets.UTF_8)
-                .hasContent(expected);
+        assertThat(Checkout.files(CliReference.FOLDER.toString()))
+                .as("delete the pages of groups that --help no longer has")
+                .isSubsetOf(pages.keySet());
+        assertThat(pages.values().stream().flatMap(String::lines))
+                .containsAll(CliReference.runnable(LINE)
+                        .map(command -> "## " + command.getCommandSpec().qualifiedName())
+                        .toList());
     }
 }
