@@ -1,0 +1,25 @@
+# Runs the CI gate (CONTRIBUTING.md). Tests that need the external test data are skipped, and the run's summary counts them.
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  gate:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+      # .ci/run installs system packages only as root. HOME must be root's, because Java looks for the tests' tools there.
+      - run: sudo --set-home env CI=true "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
