@@ -3,6 +3,8 @@ package computer.autonet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.testkit.Checkout;
+import computer.autonet.testkit.GeneratedPage;
 import computer.autonet.testkit.Guide;
 import computer.autonet.testkit.GuidePage;
 import java.io.IOException;
@@ -11,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -19,20 +20,27 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Relative links in the documentation resolve, and every page is listed in an index. */
+/** Relative links in the documentation resolve, every page is listed in an index, and the manual does not grow. */
 class DocumentationTest {
     private static final Path README = Path.of("README.md");
     private static final Path INDEX = Path.of("docs/README.md");
+    private static final Path COMMANDS = Path.of("docs/cli.md");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
     private static final Pattern LINK = Pattern.compile("\\]\\((?![a-z]+:)([^)\\s]+)[^)]*\\)");
     private static final Pattern FIGURE = Pattern.compile("-?\\d+([.,]\\d+)?(%| s\\b| MB)|-?\\d+[.,]\\d+");
     private static final Pattern WORD = Pattern.compile("\\w\\S*");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
+    private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
+    private static final Pattern BETWEEN_SPACES = Pattern.compile("\\S+");
+
+    /** The length of the manual of release 0.4. */
+    private static final int MAX_WORDS = 110_410;
 
     @Test
     void everyLinkLeadsToAnExistingFileAndHeading() throws IOException {
         List<Path> pages = new ArrayList<>(pages());
-        pages.addAll(List.of(README, Path.of("CONTRIBUTING.md"), Path.of("contracts/README.md")));
+        pages.addAll(List.of(
+                README, Path.of("CONTRIBUTING.md"), Path.of("contracts/README.md"), Path.of(".github/SECURITY.md")));
         List<String> broken = new ArrayList<>();
         for (Path page : pages) {
             brokenLinks(page).forEach(link -> broken.add(page + ": " + link));
@@ -45,18 +53,43 @@ class DocumentationTest {
         List<String> missing = new ArrayList<>();
         for (Path page : pages()) {
             Path sibling = page.resolveSibling(README);
-            Path outer = page.equals(INDEX) ? README : INDEX;
+            Path outer = page.equals(INDEX) ? README : page.startsWith("docs/cli") ? COMMANDS : INDEX;
             Path index = Files.exists(sibling) && !sibling.equals(page) ? sibling : outer;
             boolean listed = prose(index)
                     .lines()
                     .filter(line -> line.startsWith("|"))
                     .flatMap(row -> links(row).stream())
+                    .map(link -> index.equals(COMMANDS) ? link.replaceFirst("#.*", "") : link)
                     .anyMatch(link -> index.resolveSibling(link).equals(page));
             if (!listed) {
                 missing.add("add " + page + " to the table in " + index);
             }
         }
         assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void theManualOutsideGeneratedPagesAndTheSpecificationDoesNotGrow() throws IOException {
+        long words = 0;
+        for (Path file : Checkout.files(
+                "README.md",
+                "CONTRIBUTING.md",
+                ".ci",
+                ".github",
+                "contracts",
+                "deploy",
+                "docs",
+                "examples",
+                "k8s",
+                "sdk")) {
+            if (file.toString().endsWith(".md") && !file.startsWith("docs/spec") && !GeneratedPage.isGenerated(file)) {
+                words +=
+                        BETWEEN_SPACES.matcher(Files.readString(file)).results().count();
+            }
+        }
+        assertThat(words)
+                .as("words in the manual: make room by deleting what is outdated or stands twice")
+                .isLessThanOrEqualTo(MAX_WORDS);
     }
 
     @Test
@@ -98,6 +131,7 @@ class DocumentationTest {
                 # A node's `log`
                 # Twice
                 # Twice
+                <a id="named"></a>[ok](#named)
                 [ok](#a-nodes-log) [ok](a.md#twice-1) [ok](https://example.org) `[code](x.md)`
                 [bad](b.md) ![bad](c.png "title") [bad](a.md#comment)
                 ```
@@ -120,20 +154,17 @@ class DocumentationTest {
         return broken;
     }
 
-    /** The anchors that GitHub derives from a page's headings. */
+    /** The anchors that GitHub derives from a page's headings, and those written in HTML. */
     private static Set<String> anchors(Path page) throws IOException {
         Set<String> anchors = new HashSet<>();
         HEADING.matcher(prose(page)).results().forEach(heading -> {
-            String slug = heading.group(1)
-                    .strip()
-                    .toLowerCase(Locale.ROOT)
-                    .replaceAll("[^\\p{L}\\p{N} _-]", "")
-                    .replace(' ', '-');
+            String slug = GeneratedPage.anchor(heading.group(1));
             String anchor = slug;
             for (int repeat = 1; !anchors.add(anchor); repeat++) {
                 anchor = slug + "-" + repeat;
             }
         });
+        ANCHOR.matcher(prose(page)).results().forEach(named -> anchors.add(named.group(1)));
         return anchors;
     }
 
