@@ -154,7 +154,7 @@ public final class Main implements Runnable {
         return line(StandardContext.create(), "", "");
     }
 
-    /** What makes the annotated object of each command, by its name, in the order of docs/cli.md. */
+    /** What makes the annotated object of each command, by its name. */
     private static Map<String, Supplier<Object>> commands(CliContext context) {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("train", TrainCommand::new);
