@@ -73,8 +73,8 @@ final class ErrorReference {
             no_provider: The market gave no answer; the message has its reason.
             """.lines().map(line -> line.split(": ", 2)).collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
 
-    /** Literals that {@link ErrorCodes} cannot tell from codes: a log level, a column's value and an instruction set. */
-    private static final Set<String> NO_ERRORS = Set.of("ERROR", "FORMER_KEY", "NEON");
+    /** Literals that {@link ErrorCodes} cannot tell from codes: a log level and a column's value. */
+    private static final Set<String> NO_ERRORS = Set.of("ERROR", "FORMER_KEY");
 
     private record Area(String name, Pattern paths) {
         Area(String name, String paths) {
