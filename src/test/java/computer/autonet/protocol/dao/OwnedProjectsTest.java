@@ -21,6 +21,7 @@ import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
@@ -30,6 +31,7 @@ import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.proposal.MotionText;
 import computer.autonet.protocol.proposal.ProposalState.Closed;
 import computer.autonet.protocol.proposal.ProposalState.Ending;
+import computer.autonet.protocol.role.Role;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -113,6 +115,34 @@ class OwnedProjectsTest {
 
         ProcessId project = adopt(circle, order(circle, 100)).created().orElseThrow();
         assertThat(adopt(circle, ProjectMeasures.resume(project)).note()).contains("the project is in stage");
+    }
+
+    /** The budget is less than the reward, so every attempt ends in a pause. */
+    @Test
+    void dao14TheMembersResumeAProjectThatPaused() {
+        List<Role> roles = List.of(Role.SOLVER, Role.COORDINATOR, Role.COORDINATOR, Role.COORDINATOR, Role.AGGREGATOR);
+        var group = new Assembly(CHARTER, roles.size(), KnownVersions.latest());
+        BlobId blob = BlobId.of(new byte[1]);
+        var data = new OwnerData(List.of(BlobId.of(new byte[2])), BlobId.of(new byte[3]), Optional.empty(), false, false);
+        ProjectTerms costly = ProjectTerms.withOwnerData(
+                "digits", terms(1, 3).recipe(), blob, 1, Amount.ofTokens(10), 1, 3, 1, PhaseTimes.each(120_000), 0, data);
+        ProcessId project = adopt(group, ProjectMeasures.order(group.dao, costly, Amount.ofTokens(5)))
+                .created()
+                .orElseThrow();
+        for (int person = 0; person < roles.size(); person++) {
+            group.submit(
+                    person,
+                    group.account(person),
+                    ProjectCommand.Join.stake(project, roles.get(person), Amount.ofTokens(1_000), group.network.nowMillis));
+        }
+        group.network.elapse(DAY);
+        ProjectState.Founded paused = group.network.state(project, ProjectState.Founded.class);
+        assertThat(paused.stage()).isInstanceOf(Stage.Paused.class);
+
+        assertThat(adopt(group, ProjectMeasures.resume(project)).ending()).isEqualTo(Ending.DONE);
+
+        assertThat(group.network.state(project, ProjectState.Founded.class).attempt())
+                .isEqualTo(paused.attempt() + 1);
     }
 
     @Test
