@@ -2,7 +2,7 @@ package computer.autonet.ml.model;
 
 import computer.autonet.port.training.ModelFamily.Hyperparameters;
 
-/** Adapts a family's plain defaults to many solvers. docs/measurements.md has the comparisons behind the numbers. */
+/** Adapts a family's plain defaults to many solvers. LEARN-09 in docs/spec/learning.md explains the numbers. */
 public final class ScaledDefaults {
     /** The plain defaults are tuned for three solvers. */
     private static final int MIN_SOLVERS = 4;
