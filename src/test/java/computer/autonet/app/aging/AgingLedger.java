@@ -3,7 +3,9 @@ package computer.autonet.app.aging;
 import computer.autonet.app.bench.sim.SimulatedLedger;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.port.journal.SnapshotStore;
 import computer.autonet.protocol.account.AccountEvent;
@@ -21,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The node of an {@link AgingNetwork}: it hosts all processes and blobs, and never fails. */
 final class AgingLedger extends SimulatedLedger<MappedProcess<?, ?, ?>> {
@@ -55,7 +59,8 @@ final class AgingLedger extends SimulatedLedger<MappedProcess<?, ?, ?>> {
         host.apply(persist(host, draft));
         audit.recorded(host.id, before, draft, host.domain());
         for (Event event : draft.events()) {
-            if (event instanceof AccountEvent.Created created) {
+            if (event instanceof AccountEvent.Created created
+                    && created.process().kind() == Kind.PROJECT) {
                 openProjects.add(created.process());
             }
         }
@@ -93,6 +98,17 @@ final class AgingLedger extends SimulatedLedger<MappedProcess<?, ?, ?>> {
 
     AccountState accountOf(Identity owner) {
         return (AccountState) host(account(owner)).domain();
+    }
+
+    /** The events of this type in the whole log of a process. */
+    <E extends Event> Stream<E> events(ProcessId id, Class<E> type) {
+        MappedProcess<?, ?, ?> host = host(id);
+        return IntStream.range(0, host.journal.size())
+                .mapToObj(slot ->
+                        EntryCodec.read(id, host.entry(slot).orElseThrow()).draft())
+                .flatMap(entry -> entry.events().stream())
+                .filter(type::isInstance)
+                .map(type::cast);
     }
 
     long checkpoints() {

@@ -12,9 +12,13 @@ import computer.autonet.client.Witness;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Lock;
 import computer.autonet.protocol.committee.CommitteeCommand;
+import computer.autonet.protocol.court.CourtCommand;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -34,9 +38,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * One owner and changing {@code --auto} workers, with the real rules and engines on virtual time. Protocol parameters have their defaults
@@ -62,14 +69,26 @@ final class AgingNetwork implements AutoCloseable {
     /** In the order of their arrival. */
     final List<WorkerMachine> workers = new ArrayList<>();
 
+    /** Solvers with data of their own, which run only for a bounty. */
+    final List<WorkerMachine> holders = new ArrayList<>();
+
     private final List<WorkerMachine> everybody = new ArrayList<>();
 
     private final DispatchingTrainer trainer = DispatchingTrainer.withLazyPyTorch(1);
     private final NetworkClient terminal;
+
+    /** Empty if no worker sells computation. */
+    private final Optional<ProcessId> court;
+
     private int finished;
     private int reported;
 
     AgingNetwork(long seed, Path parent) throws IOException {
+        this(seed, parent, false);
+    }
+
+    /** @param selling whether solvers also serve markets, and are jurors of the network's court */
+    AgingNetwork(long seed, Path parent, boolean selling) throws IOException {
         SignatureScheme.hasten();
         folder = Files.createTempDirectory(parent, "network");
         var genesis = new Genesis(
@@ -81,6 +100,7 @@ final class AgingNetwork implements AutoCloseable {
                 new Identity(Hash.digest("aging/treasury")),
                 List.of(OWNER.identity()));
         ledger = new AgingLedger(seed, genesis, folder.resolve("journal"));
+        court = NetworkCourt.of(genesis).filter(id -> selling);
         var clock = new AgingClock(ledger);
         terminal = new NetworkClient(new InstantGateway(ledger, clock).api(), Witness.NONE, clock);
         for (Role role : ROLES) {
@@ -92,11 +112,25 @@ final class AgingNetwork implements AutoCloseable {
 
     /** Funds a new worker, which is not started yet. */
     WorkerMachine invite(Role role) {
+        return fund(role, workers);
+    }
+
+    void inviteHolder() {
+        fund(Role.SOLVER, holders);
+    }
+
+    /** Reads its blobs directly from the node. */
+    Trainer trainer() {
         BlobSource blobs = blob -> CompletableFuture.completedFuture(
                 Tables.at(ledger.blobs, blob.id().hash()));
-        var worker = new WorkerMachine(ledger, role, everybody.size(), trainer.withBlobs(blobs));
+        return trainer.withBlobs(blobs);
+    }
+
+    private WorkerMachine fund(Role role, List<WorkerMachine> group) {
+        var worker =
+                new WorkerMachine(ledger, role, everybody.size(), trainer(), court.filter(id -> role == Role.SOLVER));
         Identity identity = worker.key.identity();
-        workers.add(worker);
+        group.add(worker);
         everybody.add(worker);
         ledger.audit.addWorker(identity);
         submit(
@@ -122,6 +156,11 @@ final class AgingNetwork implements AutoCloseable {
         if (ledger.validators().members().containsKey(member.identity())) {
             submit(worker.key, ledger.committee(), new CommitteeCommand.Leave());
         }
+        worker.court
+                .filter(id -> ledger.read(id, CourtState.Founded.class)
+                        .filter(state -> state.jurors().containsKey(member.identity()))
+                        .isPresent())
+                .ifPresent(id -> submit(worker.key, id, new CourtCommand.Resign()));
         workers.remove(worker);
         worker.replaceDisk();
     }
@@ -130,29 +169,46 @@ final class AgingNetwork implements AutoCloseable {
         terminal.timer().await(terminal.submit(key, target, command).toCompletableFuture());
     }
 
-    void launch(int rounds) throws IOException {
-        TinyOrders.launch(TinyOrders.settings(folder, ledger.random.nextLong(), rounds), terminal, OWNER, trainer);
+    /** Withdraws every lock of an account, which fails unless all are free. */
+    void withdrawAll(SigningKey key) {
+        Identity identity = key.identity();
+        ledger.accountOf(identity)
+                .locks()
+                .keySet()
+                .forEach(lock -> submit(key, ledger.account(identity), new AccountCommand.Withdraw(lock)));
+        assertThat(ledger.accountOf(identity).locks())
+                .as("locks of %s", identity)
+                .isEmpty();
+    }
+
+    ProcessId launch(int rounds) throws IOException {
+        return TinyOrders.launch(
+                TinyOrders.settings(folder, ledger.random.nextLong(), rounds), terminal, OWNER, trainer);
     }
 
     /** Runs until every open project has published and settled all its rounds, and has returned the rest of its budget. */
     void finishProjects() {
-        for (ProcessId project : ledger.openProjects) {
-            until(
-                    "the end of " + project,
-                    () -> ledger.read(project, ProjectState.Founded.class)
-                            .filter(state -> state.stage() instanceof Stage.Complete)
-                            .isPresent());
-            until(
-                    "the refund of " + project,
-                    () -> ledger.accountOf(new Identity(project.hash())).total().isZero());
-            ProjectState.Founded state =
-                    ledger.read(project, ProjectState.Founded.class).orElseThrow();
+        for (ProcessId project : List.copyOf(ledger.openProjects)) {
+            ProjectState.Founded state = finish(project);
             assertThat(state.countedRounds())
                     .as("rounds of %s", project)
                     .isEqualTo(state.terms().rounds());
             finished++;
         }
-        ledger.openProjects.clear();
+    }
+
+    /** Runs until a project is complete, and has returned the rest of its budget. */
+    ProjectState.Founded finish(ProcessId project) {
+        until("the end of " + project, project, state -> state.stage() instanceof Stage.Complete);
+        until(
+                "the refund of " + project,
+                () -> ledger.accountOf(new Identity(project.hash())).total().isZero());
+        ledger.openProjects.remove(project);
+        return project(project);
+    }
+
+    ProjectState.Founded project(ProcessId id) {
+        return ledger.read(id, ProjectState.Founded.class).orElseThrow();
     }
 
     /** Runs until workers have left their projects and a checkpoint covers that. */
@@ -167,6 +223,14 @@ final class AgingNetwork implements AutoCloseable {
             reportViolations();
         }
         ledger.skip(Math.max(0, end - ledger.nowMillis()));
+    }
+
+    void until(String what, ProcessId project, Predicate<ProjectState.Founded> reached) {
+        until(
+                what,
+                () -> ledger.read(project, ProjectState.Founded.class)
+                        .filter(reached)
+                        .isPresent());
     }
 
     void until(String what, BooleanSupplier reached) {
@@ -199,7 +263,12 @@ final class AgingNetwork implements AutoCloseable {
     }
 
     String diagnosis() {
-        return new NetworkDiagnosis(ledger).describe(ledger.openProjects, workers);
+        return new NetworkDiagnosis(ledger).describe(ledger.openProjects, machines());
+    }
+
+    /** The present workers and the holders. */
+    List<WorkerMachine> machines() {
+        return Stream.concat(workers.stream(), holders.stream()).toList();
     }
 
     int finished() {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +35,29 @@ class AgingNetworkTest {
     @Test
     void stakesAreRenewedOverAYearWithIdleMonths() throws IOException {
         assertThat(new Workload(400, 4, 2).verify(1, folder, 1)).contains("renewed stakes");
+    }
+
+    @Test
+    void batchJobsBountiesAndCancellationsPayForFinishedWorkAndRefundTheRest() throws IOException {
+        assertThat(new Workload(1, 1, 2, 5).verify(1, folder, 1))
+                .contains(
+                        "1 batch jobs",
+                        "1 bounties",
+                        "1 cancelled bounties",
+                        "1 cancellations (joining)",
+                        "1 cancellations (training)");
+    }
+
+    @Test
+    void aJobsCostMayVaryButNotGrow() {
+        var costs = new JobCosts();
+        for (int job = 0; job < 12; job++) {
+            costs.add("bounties", Map.of("entries", job % 5 == 0 ? 900.0 : 200.0));
+            costs.add("batch jobs", Map.of("entries", 80.0 + 20 * job));
+        }
+        assertThatThrownBy(costs::assertLevel)
+                .hasMessageContaining("batch jobs: 120.0 to 280.0 entries")
+                .hasMessageNotContaining("bounties");
     }
 
     @Test

@@ -1,9 +1,5 @@
 package computer.autonet.app.aging;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import computer.autonet.base.Identity;
-import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.role.Role;
 import java.time.Duration;
@@ -117,16 +113,6 @@ final class Churn {
     void withdrawDeparted() {
         network.pass(Duration.ofMillis(ledger.genesis.law().get(Parameter.COMMITTEE_LOCK))
                 .plusHours(1));
-        for (WorkerMachine worker : departed) {
-            Identity identity = worker.key.identity();
-            ledger.accountOf(identity)
-                    .locks()
-                    .keySet()
-                    .forEach(lock ->
-                            network.submit(worker.key, ledger.account(identity), new AccountCommand.Withdraw(lock)));
-            assertThat(ledger.accountOf(identity).locks())
-                    .as("locks of %s", worker.name)
-                    .isEmpty();
-        }
+        departed.forEach(worker -> network.withdrawAll(worker.key));
     }
 }

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 
 /** Prints what the latest projects cost each, and how large the states have become. A figure that keeps rising depends on age. */
 final class GrowthReport {
+    static final String CPU = "ms CPU";
+
     private final AgingNetwork network;
     private final AgingLedger ledger;
     private final long startMillis;
@@ -29,9 +31,19 @@ final class GrowthReport {
         return network.finished() - reportedProjects;
     }
 
+    /** Runs other work, and returns what it has cost. The figures of projects leave that out. */
+    Map<String, Double> measureApart(Runnable work) {
+        Map<String, Double> before = totals();
+        work.run();
+        Map<String, Double> cost = totals();
+        cost.replaceAll((figure, total) -> total - Tables.at(before, figure));
+        reportedTotals.replaceAll((figure, total) -> total + Tables.at(cost, figure));
+        return cost;
+    }
+
     private Map<String, Double> totals() {
         Map<String, Double> totals = new LinkedHashMap<>();
-        totals.put("ms CPU", JvmCosts.cpuNanos() / 1e6);
+        totals.put(CPU, JvmCosts.cpuNanos() / 1e6);
         totals.put("checkpoints", (double) ledger.checkpoints());
         totals.put("entries", (double) ledger.audit.entries());
         totals.put("kB journal", ledger.journal.storedBytes() / 1e3);

@@ -4,9 +4,19 @@ import com.google.protobuf.Message;
 import computer.autonet.app.bench.sim.SimulatedGateway;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.GatewayApi;
+import computer.autonet.client.Timer;
 import computer.autonet.engine.sync.StateServer;
 import computer.autonet.gateway.Problem;
+import computer.autonet.gateway.ProcessQuery;
+import computer.autonet.protocol.market.MarketState;
+import computer.autonet.terminal.Session;
+import computer.autonet.v1.ListProcessesRequest;
+import computer.autonet.v1.ListProcessesResponse;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +47,36 @@ final class InstantGateway extends SimulatedGateway {
         this.ledger = ledger;
         this.events = events;
         serveStates(new StateServer(ledger.stateSources)::answer);
+    }
+
+    /** Also lists only the open markets when asked for them (MARKET-21), where {@link #api} lists every market. */
+    GatewayApi apiWithMarkets() {
+        GatewayApi others = api();
+        return (GatewayApi) Proxy.newProxyInstance(
+                GatewayApi.class.getClassLoader(),
+                new Class<?>[] {GatewayApi.class},
+                (proxy, method, arguments) ->
+                        arguments[0] instanceof ListProcessesRequest request && request.getOpenMarkets()
+                                ? openMarkets(ProcessQuery.of(request))
+                                : Proxy.getInvocationHandler(others).invoke(others, method, arguments));
+    }
+
+    private Flow.Publisher<ListProcessesResponse> openMarkets(ProcessQuery query) {
+        synchronized (ledger) {
+            List<ListProcessesResponse> rows = ledger.hosts.keySet().stream()
+                    .filter(id -> ledger.read(id, MarketState.class)
+                            .filter(market -> market.openUntilMillis() > ledger.nowMillis())
+                            .isPresent())
+                    .map(id -> query.row(id, 0))
+                    .toList();
+            return stream(Optional.empty(), i -> rows.stream().skip(i).findFirst());
+        }
+    }
+
+    /** For a command on virtual time. */
+    Session session(Timer timer) {
+        return new Session(
+                apiWithMarkets(), new HostPort("simulation", 0), Duration.ofMinutes(10), timer, this::disconnect);
     }
 
     void beforeRequest(Runnable action) {

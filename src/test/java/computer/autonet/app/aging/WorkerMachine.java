@@ -1,6 +1,7 @@
 package computer.autonet.app.aging;
 
 import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
 import computer.autonet.engine.governance.CertifiedPast;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.port.keys.Keys;
@@ -8,11 +9,16 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.work.Console;
+import computer.autonet.terminal.OutputOptions;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine;
 
 /** A worker's key, disk and recent output, which outlast its {@link WorkerProgram}. A coordinator is also a validator. */
 final class WorkerMachine implements Keys, CertifiedPast.Findings {
@@ -21,6 +27,9 @@ final class WorkerMachine implements Keys, CertifiedPast.Findings {
     final String name;
     final Role role;
     final SigningKey key;
+
+    /** The court whose markets it serves, if any. */
+    final Optional<ProcessId> court;
 
     private final AgingLedger ledger;
     private final Trainer trainer;
@@ -31,10 +40,11 @@ final class WorkerMachine implements Keys, CertifiedPast.Findings {
     private long earlierBytes;
 
     /** It trusts the newest checkpoint, as an invitation names it. */
-    WorkerMachine(AgingLedger ledger, Role role, int number, Trainer trainer) {
+    WorkerMachine(AgingLedger ledger, Role role, int number, Trainer trainer, Optional<ProcessId> court) {
         this.ledger = ledger;
         this.role = role;
         this.trainer = trainer;
+        this.court = court;
         name = role.label() + "-" + number;
         key = Ed25519Key.ofSeed(Hash.digest(name).toArray());
         trusted = newestCheckpoint();
@@ -106,6 +116,18 @@ final class WorkerMachine implements Keys, CertifiedPast.Findings {
 
     List<String> recentLines() {
         return List.copyOf(log);
+    }
+
+    /** Prints to its recent lines. */
+    Console console() {
+        var output = new OutputOptions();
+        new CommandLine(output.command).setOut(new PrintWriter(Writer.nullWriter()) {
+            @Override
+            public void println(String line) {
+                log(line);
+            }
+        });
+        return new Console(output);
     }
 
     @Override

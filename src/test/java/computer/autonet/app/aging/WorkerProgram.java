@@ -5,27 +5,28 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.engine.governance.CertifiedPast;
 import computer.autonet.engine.governance.CertifiedPastSteps;
 import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.market.ModelPool;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
+import computer.autonet.ml.inference.MarketModelLoader;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.service.work.AutoJoiner;
 import computer.autonet.service.work.Console;
 import computer.autonet.service.work.JoinPolicy;
 import computer.autonet.service.work.JoinerSteps;
+import computer.autonet.service.work.MarketSteps;
 import computer.autonet.service.work.ParticipantConfig;
 import computer.autonet.service.work.ProjectWork;
-import computer.autonet.terminal.OutputOptions;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import picocli.CommandLine;
 
 /** One run of {@code worker --auto}: the same parts and polling periods, on virtual time. */
 final class WorkerProgram {
+    private static final long HEAP_BYTES = 1L << 30;
+
     final AgingClock clock;
     final InstantGateway gateway;
 
@@ -37,7 +38,8 @@ final class WorkerProgram {
         clock = new AgingClock(ledger);
         gateway = new InstantGateway(ledger, clock);
         var past = new CertifiedPast(machine.trusted(), clock::millis, machine);
-        var client = new NetworkClient(gateway.api(), past.witness(), clock);
+        var client = new NetworkClient(
+                machine.court.isPresent() ? gateway.apiWithMarkets() : gateway.api(), past.witness(), clock);
         engine = new WorkEngine(
                 client,
                 VirtualTrainer.of(trainer, clock),
@@ -50,31 +52,32 @@ final class WorkerProgram {
                 .sharing(engine.committee())
                 .trusting(past, Optional.empty());
         var jobs = List.of(new ParticipantConfig(machine.role, machine.name, Stake.USUAL, Optional.empty()));
-        Console console = console(machine);
+        Console console = machine.console();
         var work = new ProjectWork(client, engine, machine, jobs, clock, console);
         var joiner = new AutoJoiner(client, work, machine, jobs, JoinPolicy.parse("0", ""), console);
+        Optional<Runnable> sales = machine.court.map(court -> MarketSteps.of(
+                client,
+                joiner,
+                work,
+                court,
+                new ModelPool(new MarketModelLoader(trainer, 1), HEAP_BYTES, Runnable::run),
+                console));
         clock.execute(() -> {
             Runnable compare = CertifiedPastSteps.begin(past, client, engine.committee());
             compare.run();
             clock.poll(Duration.ofSeconds(2), compare);
             clock.poll(Duration.ofMillis(500), certifier::turn);
-            clock.poll(Duration.ofSeconds(2), () -> {
-                if (!leaving) {
-                    JoinerSteps.scan(joiner, clock.millis());
-                }
-            });
+            pollUntilLeaving(() -> JoinerSteps.scan(joiner, clock.millis()));
+            sales.ifPresent(this::pollUntilLeaving);
         });
     }
 
-    private static Console console(WorkerMachine machine) {
-        var output = new OutputOptions();
-        new CommandLine(output.command).setOut(new PrintWriter(Writer.nullWriter()) {
-            @Override
-            public void println(String line) {
-                machine.log(line);
+    private void pollUntilLeaving(Runnable step) {
+        clock.poll(Duration.ofSeconds(2), () -> {
+            if (!leaving) {
+                step.run();
             }
         });
-        return new Console(output);
     }
 
     /** Becomes a validator without waiting for a project. */

@@ -9,9 +9,15 @@ import java.time.Duration;
  * idle: a month of a year.
  *
  * @param incidentEvery one in this many arrivals of projects meets an incident; at least 2
+ * @param otherJobs the number of {@link OtherJobs}, which {@link #verify} spreads between the projects
  */
-record Workload(int days, int projects, int incidentEvery) {
+record Workload(int days, int projects, int incidentEvery, int otherJobs) {
     static final int USUAL_INCIDENTS = Integer.getInteger("autonet.soak.incident-every", 8);
+
+    /** Projects only. */
+    Workload(int days, int projects, int incidentEvery) {
+        this(days, projects, incidentEvery, 0);
+    }
 
     /** Returns the churn that it caused. {@code progress} runs whenever projects have ended and are certified. */
     Churn run(AgingNetwork network, Runnable progress) throws IOException {
@@ -48,9 +54,11 @@ record Workload(int days, int projects, int incidentEvery) {
 
     /** Runs on a new network, checks all invariants, and returns a summary. */
     String verify(long seed, Path folder, int reports) throws IOException {
-        try (var network = new AgingNetwork(seed, folder)) {
+        try (var network = new AgingNetwork(seed, folder, otherJobs > 0)) {
             var growth = new GrowthReport(network);
+            var others = new OtherJobs(network, growth);
             Churn churn = run(network, () -> {
+                others.runUpTo((long) otherJobs * network.finished() / projects);
                 if ((long) growth.unreported() * reports >= projects) {
                     network.settle();
                     network.ledger.audit.assertLedgerSums();
@@ -60,8 +68,10 @@ record Workload(int days, int projects, int incidentEvery) {
             String summary = growth.summary();
             System.out.println("autonet.soak " + summary);
             churn.withdrawDeparted();
+            others.assertLocksEnded();
             network.settle();
             network.ledger.audit.assertLedgerSums();
+            others.assertLevelCosts();
             return summary;
         }
     }

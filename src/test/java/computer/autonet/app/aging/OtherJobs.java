@@ -1,0 +1,99 @@
+package computer.autonet.app.aging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.app.aging.CancelledProject.Phase;
+import computer.autonet.base.ProcessId;
+import computer.autonet.port.market.MarketFunction;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The owner's bounties, batch jobs and cancellations, one at a time in a fixed cycle. Each batch job runs the model of the bounty before
+ * it. A worker may be down during a job, but no new incident strikes one.
+ */
+final class OtherJobs {
+    private interface Job {
+        JobOutcome run() throws IOException;
+    }
+
+    private final AgingNetwork network;
+    private final GrowthReport growth;
+    private final List<Job> cycle;
+    private final List<JobOutcome> outcomes = new ArrayList<>();
+    private final JobCosts costs = new JobCosts();
+    private Optional<MarketFunction.Model> model = Optional.empty();
+
+    OtherJobs(AgingNetwork network, GrowthReport growth) {
+        this.network = network;
+        this.growth = growth;
+        Job batch = () -> new BatchInference(network).run(model.orElseThrow());
+        // A short run has only the first few, so these differ most.
+        cycle = List.of(
+                this::bounty,
+                batch,
+                cancellation(Phase.JOINING),
+                cancellation(Phase.TRAINING),
+                () -> new Bounty(network).run(true),
+                cancellation(Phase.FUNDED),
+                this::bounty,
+                batch,
+                cancellation(Phase.DRAWING),
+                cancellation(Phase.VOTING),
+                cancellation(Phase.AVERAGING),
+                cancellation(Phase.IN_ROUND_2));
+    }
+
+    private Job cancellation(Phase phase) {
+        return () -> new CancelledProject(network).run(phase);
+    }
+
+    private JobOutcome bounty() throws IOException {
+        var bounty = new Bounty(network);
+        JobOutcome outcome = bounty.run(false);
+        model = Optional.of(bounty.result(outcome.process()));
+        return outcome;
+    }
+
+    /** Runs jobs on a settled network until this many have ended in all. */
+    void runUpTo(long count) {
+        while (outcomes.size() < count) {
+            Map<String, Double> cost = growth.measureApart(this::runNext);
+            JobOutcome outcome = outcomes.get(outcomes.size() - 1);
+            cost.put("kB traffic of clients", outcome.clientBytes() / 1e3);
+            costs.add(outcome.kind(), cost);
+            network.ledger.audit.count(outcome.kind());
+        }
+    }
+
+    private void runNext() {
+        try {
+            outcomes.add(cycle.get(outcomes.size() % cycle.size()).run());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** After the longest lock time, the owner and the holders can withdraw everything, and workers have done so by themselves. */
+    void assertLocksEnded() {
+        network.withdrawAll(AgingNetwork.OWNER);
+        network.holders.forEach(holder -> network.withdrawAll(holder.key));
+        network.settle();
+        Set<ProcessId> jobs = outcomes.stream().map(JobOutcome::process).collect(Collectors.toSet());
+        for (WorkerMachine worker : network.workers) {
+            assertThat(network.ledger.accountOf(worker.key.identity()).locks().values())
+                    .as("locks of %s", worker.name)
+                    .noneMatch(lock -> jobs.contains(lock.holder()));
+        }
+    }
+
+    void assertLevelCosts() {
+        costs.assertLevel();
+    }
+}
