@@ -220,12 +220,29 @@ class Lies(unittest.TestCase):
             with self.subTest(name), patch.object(self.client.gateway, "stream", stream):
                 self.assertEqual(is_signed_key(self.client, environ["MARKET"], provider, key), genuine == "true")
 
+    def test_a_stake_is_found_in_any_slot_and_at_once_near_either_end(self):
+        rows = [line.split(",") for line in Path(environ["OFFERS"]).read_text().splitlines()]
+        row = next(row for row in rows if row[0].lower().startswith("genuine in account"))
+        provider, key, _, stake = map(bytes.fromhex, row[2:])
+        head = api.GetProcessResponse(head={"next_slot": 100})
+        for slot in range(100):
+            read = []
+
+            def stream(request, *_, slot=slot, read=read):
+                slots = range(request.from_slot, min(100, request.from_slot + request.max_entries))
+                read.extend(slots)
+                return [api.ReadEntriesResponse(entry=stake if each == slot else b"") for each in slots]
+
+            with patch.multiple(self.client.gateway, stream=stream, call=lambda *_: head):
+                self.assertTrue(is_signed_key(self.client, environ["MARKET"], provider, key), slot)
+            self.assertLessEqual(len(read), 24 if slot < 8 or slot >= 84 else 100, slot)
+
     def test_a_swapped_key_gets_no_request_and_a_swapped_market_no_budget(self):
         call = self.client.gateway.call
 
         def lying(request, response_type):
             response = call(request, response_type)
-            if response_type is api.GetProcessResponse:
+            if response_type is api.GetProcessResponse and response.type.endswith(".MarketState"):
                 response.head.process.hash = bytes(32)
                 for row in MarketState.FromString(response.state).providers:
                     response.state = response.state.replace(row.value.offer.key[-32:], bytes([9] * 32))

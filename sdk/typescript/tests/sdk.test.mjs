@@ -212,8 +212,26 @@ test("Lies: a key needs its provider's signature for this market", async (t) => 
     const [name, genuine, ...fields] = line.split(",");
     const [provider, key, log, entry] = fields.map(hex);
     const readEntries = ({ process, fromSlot }) => (log.equals(process.hash) && !fromSlot ? [{ entry }] : []);
-    client.gateway.call = (operation) => operation({ readEntries });
+    client.gateway.call = (operation) => operation({ readEntries, getProcess: () => ({}) });
     assert.equal(await isSignedKey(client, env.MARKET, provider, key), genuine === "true", name);
+  }
+});
+
+test("Lies: a stake is found in any slot, and at once near either end", async (t) => {
+  const client = await connect(t);
+  const rows = (await readFile(env.OFFERS, "utf8")).split("\n");
+  const [provider, key, , stake] = rows.find((row) => /^genuine in account/i.test(row)).split(",").slice(2).map(hex);
+  for (let slot = 0; slot < 100; slot++) {
+    let read = 0;
+    const log = Array.from({ length: 100 }, (_, each) => ({ entry: each === slot ? stake : hex("") }));
+    const readEntries = ({ fromSlot, maxEntries }) => {
+      const page = log.slice(Number(fromSlot), Number(fromSlot + maxEntries));
+      read += page.length;
+      return page;
+    };
+    client.gateway.call = (operation) => operation({ readEntries, getProcess: () => ({ head: { nextSlot: 100n } }) });
+    assert.ok(await isSignedKey(client, env.MARKET, provider, key), `slot ${slot}`);
+    assert.ok(read <= (slot < 8 || slot >= 84 ? 24 : 100), `${read} entries for slot ${slot}`);
   }
 });
 
@@ -226,7 +244,7 @@ test("Lies: only named providers are asked, and never with a swapped key", async
   const call = client.gateway.call.bind(client.gateway);
   client.gateway.call = async (operation) => {
     const response = await call(operation);
-    if (!response.state) return response;
+    if (!response.type?.endsWith(".MarketState")) return response;
     const state = fromBinary(MarketStateSchema, response.state);
     state.providers.forEach(({ value }) => value.offer.key.fill(9, -32));
     return { ...response, state: toBinary(MarketStateSchema, state) };

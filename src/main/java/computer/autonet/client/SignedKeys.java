@@ -15,7 +15,9 @@ import computer.autonet.protocol.process.Command;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Accepts an encryption key from a gateway only with its owner's signature (KEY-08, MARKET-17). An address is the hash of a signing
@@ -25,6 +27,7 @@ public final class SignedKeys {
     /** The code of the {@link RefusedException} for a key without that signature. */
     public static final String UNVERIFIED = "KEY_UNVERIFIED";
 
+    private static final int FIRST_ENTRIES = 8;
     private static final int PAGE_ENTRIES = 256;
     private static final int PAGE_BYTES = 1 << 20;
 
@@ -46,7 +49,7 @@ public final class SignedKeys {
     }
 
     /**
-     * The key of a provider's offer. A market's state names no slot, so this reads the provider's account up to its stake, and the
+     * The key of a provider's offer. A market's state names no slot, so this searches the provider's account for its stake, and the
      * market's log only if the provider has changed its key since.
      */
     public static CompletionStage<Bytes> offered(
@@ -70,18 +73,41 @@ public final class SignedKeys {
                 && join.offer().key().equals(key);
         Predicate<Command> offers = command -> command instanceof MarketCommand.Offer changed
                 && changed.offer().key().equals(key);
-        return search(account, 0, joins)
-                .thenCompose(found -> found ? CompletableFuture.completedFuture(true) : search(market, 0, offers))
+        return client.process(account, 0, 1)
+                .thenApply(head -> Math.max(0, head.nextSlot() - FIRST_ENTRIES))
+                .thenCompose(newest -> search(account, newest, Long.MAX_VALUE, joins)
+                        .thenCompose(orElse(() -> searchAccount(0, newest, FIRST_ENTRIES, joins))))
+                .thenCompose(orElse(() -> search(market, 0, Long.MAX_VALUE, offers)))
                 .thenApply(signed -> require(signed, key));
     }
 
-    private CompletionStage<Boolean> search(ProcessId log, long fromSlot, Predicate<Command> wanted) {
-        return client.stored(log, fromSlot, PAGE_ENTRIES, PAGE_BYTES).thenCompose(page -> {
-            boolean found = page.stream().anyMatch(entry -> isSigned(network.id(), owner, log, entry, wanted));
-            return found || page.isEmpty()
-                    ? CompletableFuture.completedFuture(found)
-                    : search(log, fromSlot + page.size(), wanted);
-        });
+    /** From both ends, because a worker's stake is among its newest entries, and a long-standing provider's among its oldest. */
+    private CompletionStage<Boolean> searchAccount(long from, long until, long width, Predicate<Command> wanted) {
+        if (from >= until) {
+            return CompletableFuture.completedFuture(false);
+        }
+        long tail = Math.max(from, until - width);
+        long head = from + Math.min(width, tail - from);
+        return search(account, tail, until, wanted)
+                .thenCompose(orElse(() -> search(account, from, head, wanted)))
+                .thenCompose(orElse(() -> searchAccount(head, tail, 2 * width, wanted)));
+    }
+
+    private CompletionStage<Boolean> search(ProcessId log, long from, long until, Predicate<Command> wanted) {
+        if (from >= until) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return client.stored(log, from, (int) Math.min(PAGE_ENTRIES, until - from), PAGE_BYTES)
+                .thenCompose(page -> {
+                    boolean found = page.stream().anyMatch(entry -> isSigned(network.id(), owner, log, entry, wanted));
+                    return found || page.isEmpty()
+                            ? CompletableFuture.completedFuture(found)
+                            : search(log, from + page.size(), until, wanted);
+                });
+    }
+
+    private static Function<Boolean, CompletionStage<Boolean>> orElse(Supplier<CompletionStage<Boolean>> next) {
+        return found -> found ? CompletableFuture.completedFuture(true) : next.get();
     }
 
     /** Whether an entry holds a wanted command that the owner signed for this process and network. */

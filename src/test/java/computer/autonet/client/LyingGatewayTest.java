@@ -6,6 +6,7 @@ import static computer.autonet.testkit.People.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
@@ -15,12 +16,14 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.KeyProof;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.testkit.People;
 import computer.autonet.testkit.TestSystems;
 import computer.autonet.v1.GetAccountResponse;
 import computer.autonet.v1.GetNetworkResponse;
+import computer.autonet.v1.GetProcessResponse;
 import computer.autonet.v1.ReadEntriesRequest;
 import computer.autonet.v1.ReadEntriesResponse;
 import computer.autonet.v1.SubmitResponse;
@@ -30,7 +33,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.stream.Materializer;
@@ -205,6 +210,35 @@ class LyingGatewayTest {
             } else {
                 refused("KEY_UNVERIFIED", shown.name(), key);
             }
+        }
+    }
+
+    @Test
+    void market17AStakeIsFoundInAnySlotAndAtOnceNearEitherEnd() {
+        var market = new ProcessId(MarketRules.KIND, Hash.digest("market"));
+        Bytes stake = ShownOffer.entry(
+                ACCOUNT,
+                sign(ALICE, NETWORK, ACCOUNT, MarketCommand.Join.lock(market, Amount.ofTokens(1), ShownOffer.OFFER)));
+        Bytes other = ShownOffer.entry(ACCOUNT, sign(ALICE, NETWORK, ACCOUNT, OWN));
+        alter("getProcess", GetProcessResponse.class, real -> real.toBuilder()
+                .setHead(real.getHead().toBuilder().setNextSlot(100))
+                .build());
+        for (long slot : LongStream.range(0, 100).toArray()) {
+            var read = new AtomicInteger();
+            lies.put("readEntries", (name, request, real) -> {
+                var page = (ReadEntriesRequest) request;
+                List<ReadEntriesResponse> entries = LongStream.range(page.getFromSlot(), 100)
+                        .limit(page.getMaxEntries())
+                        .mapToObj(each -> ReadEntriesResponse.newBuilder()
+                                .setEntry(Ids.bytes(each == slot ? stake : other))
+                                .build())
+                        .toList();
+                read.addAndGet(entries.size());
+                return Source.from(entries);
+            });
+            assertThat(get(SignedKeys.offered(client, market, OWNER, ShownOffer.OFFER)))
+                    .isEqualTo(ShownOffer.OFFER.key());
+            assertThat(read).as("slot %d", slot).hasValueLessThanOrEqualTo(slot < 8 || slot >= 84 ? 24 : 100);
         }
     }
 
