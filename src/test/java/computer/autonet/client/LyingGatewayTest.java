@@ -220,9 +220,12 @@ class LyingGatewayTest {
                 ACCOUNT,
                 sign(ALICE, NETWORK, ACCOUNT, MarketCommand.Join.lock(market, Amount.ofTokens(1), ShownOffer.OFFER)));
         Bytes other = ShownOffer.entry(ACCOUNT, sign(ALICE, NETWORK, ACCOUNT, OWN));
-        alter("getProcess", GetProcessResponse.class, real -> real.toBuilder()
-                .setHead(real.getHead().toBuilder().setNextSlot(100))
-                .build());
+        alter(
+                "getProcess",
+                GetProcessResponse.class,
+                real -> real.toBuilder()
+                        .setHead(real.getHead().toBuilder().setNextSlot(100))
+                        .build());
         for (long slot : LongStream.range(0, 100).toArray()) {
             var read = new AtomicInteger();
             lies.put("readEntries", (name, request, real) -> {

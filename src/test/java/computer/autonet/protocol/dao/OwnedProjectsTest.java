@@ -123,9 +123,20 @@ class OwnedProjectsTest {
         List<Role> roles = List.of(Role.SOLVER, Role.COORDINATOR, Role.COORDINATOR, Role.COORDINATOR, Role.AGGREGATOR);
         var group = new Assembly(CHARTER, roles.size(), KnownVersions.latest());
         BlobId blob = BlobId.of(new byte[1]);
-        var data = new OwnerData(List.of(BlobId.of(new byte[2])), BlobId.of(new byte[3]), Optional.empty(), false, false);
+        var data =
+                new OwnerData(List.of(BlobId.of(new byte[2])), BlobId.of(new byte[3]), Optional.empty(), false, false);
         ProjectTerms costly = ProjectTerms.withOwnerData(
-                "digits", terms(1, 3).recipe(), blob, 1, Amount.ofTokens(10), 1, 3, 1, PhaseTimes.each(120_000), 0, data);
+                "digits",
+                terms(1, 3).recipe(),
+                blob,
+                1,
+                Amount.ofTokens(10),
+                1,
+                3,
+                1,
+                PhaseTimes.each(120_000),
+                0,
+                data);
         ProcessId project = adopt(group, ProjectMeasures.order(group.dao, costly, Amount.ofTokens(5)))
                 .created()
                 .orElseThrow();
@@ -133,7 +144,8 @@ class OwnedProjectsTest {
             group.submit(
                     person,
                     group.account(person),
-                    ProjectCommand.Join.stake(project, roles.get(person), Amount.ofTokens(1_000), group.network.nowMillis));
+                    ProjectCommand.Join.stake(
+                            project, roles.get(person), Amount.ofTokens(1_000), group.network.nowMillis));
         }
         group.network.elapse(DAY);
         ProjectState.Founded paused = group.network.state(project, ProjectState.Founded.class);
