@@ -15,10 +15,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
@@ -62,6 +65,9 @@ public final class ThreeNodes implements AutoCloseable {
     public final List<Integer> clusterPorts = new ArrayList<>();
     private final List<Place> places;
     private final IntFunction<String> work;
+
+    /** The nodes that run an earlier release instead of this build. */
+    private final Map<Integer, BuiltRelease> outdated = new HashMap<>();
 
     private ThreeNodes(Path folder, List<Place> places, IntFunction<String> work) {
         this.folder = folder;
@@ -108,18 +114,33 @@ public final class ThreeNodes implements AutoCloseable {
         return start(cluster, "127.0.0.1:" + cassandra.port(), keyspace, List.of("--time-divisor=1"));
     }
 
+    /**
+     * Lenient nodes of an earlier release, on a network that it has created.
+     *
+     * @param work each node's list of participants
+     * @param flags of {@code network create}
+     */
+    public static ThreeNodes ofRelease(
+            BuiltRelease release, Path folder, CassandraServer cassandra, String keyspace, String work, String... flags)
+            throws Exception {
+        var cluster = new ThreeNodes(folder, Collections.nCopies(NAMES.size(), Place.LENIENT), i -> "work = " + work);
+        for (int i = 0; i < NAMES.size(); i++) {
+            cluster.outdated.put(i, release);
+        }
+        return start(cluster, "127.0.0.1:" + cassandra.port(), keyspace, List.of(flags));
+    }
+
     /** @param flags of {@code network create} */
     private static ThreeNodes start(ThreeNodes cluster, String cassandra, String keyspace, List<String> flags)
             throws Exception {
         var create =
                 new ArrayList<>(List.of("network", "create", "--out", cluster.network("") + "", "--name", keyspace));
         // Tests kill members of the committee, and do not wait a minute for them.
-        create.add("--law=beacon-time=20s");
-        create.addAll(flags);
-        int made = Main.run(create.toArray(String[]::new));
-        if (made != 0) {
-            throw new AssertionError("no network: " + made);
+        if (flags.stream().noneMatch(flag -> flag.startsWith("--law=beacon-time="))) {
+            create.add("--law=beacon-time=20s");
         }
+        create.addAll(flags);
+        cluster.create(create.toArray(String[]::new));
         for (int i = 0; i < NAMES.size(); i++) {
             cluster.clusterPorts.add(Local.freePort());
             cluster.gateways.add(Local.freePort());
@@ -137,6 +158,23 @@ public final class ThreeNodes implements AutoCloseable {
             cluster.close();
             throw e;
         }
+    }
+
+    private void create(String... command) throws IOException, InterruptedException {
+        BuiltRelease release = outdated.get(0);
+        if (release != null) {
+            release.run(folder.resolve("create.txt"), command);
+        } else {
+            assertThat(Main.run(command)).as("the status of network create").isZero();
+        }
+    }
+
+    /** Starts a node of an earlier release that has ended with this build, on the same data. */
+    public void upgrade(int i, String version) throws Exception {
+        outdated.remove(i);
+        // Pekko moves shards to the members with the highest version, which only a packaged program knows by itself.
+        Files.writeString(settings(i), "pekko.cluster.app-version = \"" + version + "\"\n", StandardOpenOption.APPEND);
+        start(i);
     }
 
     /** Starts a node again that has ended, with its own settings and folder, and waits until all are one cluster again. */
@@ -332,15 +370,13 @@ public final class ThreeNodes implements AutoCloseable {
     }
 
     public Forked fork(int i) throws IOException {
-        String name = NAMES.get(i);
-        return Forked.start(
-                folder.resolve(name + "-" + System.nanoTime() + ".txt"),
-                places.get(i).prefix(),
-                places.get(i).changed(),
-                places.get(i).flags(),
-                "node",
-                "--config",
-                folder.resolve(name + ".conf").toString());
+        Path output = folder.resolve(NAMES.get(i) + "-" + System.nanoTime() + ".txt");
+        String[] command = {"node", "--config", settings(i).toString()};
+        BuiltRelease release = outdated.get(i);
+        Place place = places.get(i);
+        return release != null
+                ? release.start(output, command)
+                : Forked.start(output, place.prefix(), place.changed(), place.flags(), command);
     }
 
     private void configure(int i, String cassandra, String keyspace) throws IOException {

@@ -1,0 +1,387 @@
+package computer.autonet.app;
+
+import static computer.autonet.cli.train.TrainRuns.PENGUINS;
+import static computer.autonet.cli.train.TrainRuns.words;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.api.Keyring;
+import computer.autonet.api.RemoteNetwork;
+import computer.autonet.audit.ExportFolder;
+import computer.autonet.audit.ExportedLogs;
+import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.train.TrainRuns;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RemoteGateway;
+import computer.autonet.codec.EntryCodec;
+import computer.autonet.codec.SealedEntry;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.process.Input;
+import computer.autonet.support.JsonMappers;
+import computer.autonet.terminal.GatewayLogSource;
+import computer.autonet.testkit.BuiltRelease;
+import computer.autonet.testkit.Forked;
+import computer.autonet.testkit.LoadBalancer;
+import computer.autonet.testkit.Local;
+import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.Payments;
+import computer.autonet.testkit.Printed;
+import computer.autonet.testkit.TestCassandra;
+import computer.autonet.testkit.ThreeNodes;
+import computer.autonet.testkit.TinyProject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The steps of docs/upgrade.md and docs/operate/rules.md, from the real programs of release 0.4 on Cassandra.
+ *
+ * <p>The old worker is the training's only solver, and the nodes' coordinators replay each of its updates. The test suspends
+ * that worker between rounds, so that the training outlasts the upgrade on a machine of any speed.
+ */
+@Tag("faults")
+@Tag("alone")
+class RollingUpgradeTest {
+    private static final String OLD_COMMIT = "89c2d6fd";
+    private static final String OLD_VERSION = "0.4.0";
+    private static final String NEW_VERSION = "0.5.0";
+    private static final int NODES = ThreeNodes.NAMES.size();
+
+    /** Any two nodes can fill a round. */
+    private static final String WORK = """
+            [{ role = aggregator, identity = aggregator },
+             { role = coordinator, identity = coordinator-1 },
+             { role = coordinator, identity = coordinator-2 }]""";
+
+    /** Three for each node, and three for the upgraded cluster, in case a suspension comes a round late. */
+    private static final int ROUNDS = 3 * NODES + 3;
+
+    /** In the line that a worker prints for a published round. */
+    private static final String PUBLISHED = "1 accepted, 0 rejected";
+
+    /** Longer than the worker is ever suspended. */
+    private static final String PHASES = "--phase-seconds=900";
+
+    /** From {@code network create}. */
+    private static final Amount WORKER_FUNDS = Amount.ofTokens(20_000);
+
+    private static final Hash PAYER_SEED = Hash.digest("payer");
+    private static final Hash PAYEE = Hash.digest("payee");
+    private static final String PAID = "paid ";
+    private static final long SECONDS = 90;
+    private static final int LINES_SHOWN = 40;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path folder;
+
+    private final List<Forked> started = new ArrayList<>();
+    private final long begunNanos = System.nanoTime();
+    private String gateway = "";
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        for (Forked process : started) {
+            process.close();
+        }
+    }
+
+    @Test
+    void nodesOfTheLastReleaseAreUpgradedDuringATrainingAndThenRunABatchJobAndABounty() throws Exception {
+        BuiltRelease old = BuiltRelease.assume(OLD_COMMIT);
+        Hash payer = Ed25519Key.ofSeed(PAYER_SEED.toArray()).identity().address();
+        try (ThreeNodes cluster = ThreeNodes.ofRelease(
+                        old,
+                        folder,
+                        TestCassandra.shared(),
+                        "upgraded",
+                        WORK,
+                        // Node d never runs; its funded solvers are the outside workers.
+                        "--nodes=a,b,c,d",
+                        "--allocate=" + payer + ":ATN:100",
+                        "--time-divisor=1",
+                        "--law=beacon-time=2m",
+                        "--law=enactment-notice=30s");
+                // A running client stays with one address, even if it was given several.
+                var balancer = new LoadBalancer(cluster.gateways)) {
+            gateway = balancer.address();
+            upgrade(old, cluster);
+        } catch (Exception | AssertionError e) {
+            throw new AssertionError(e + "\n" + lastLines(), e);
+        }
+    }
+
+    private void upgrade(BuiltRelease old, ThreeNodes cluster) throws Exception {
+        Path key = Files.write(folder.resolve("payer.key"), PAYER_SEED.toArray());
+        Forked python = keep(old.python(
+                folder.resolve("python.txt"), words("src/test/python/steady_payer.py", gateway, key, PAYEE)));
+        Forked owner = keep(old.start(
+                folder.resolve("train.txt"),
+                train(
+                        "model",
+                        "--model=mlp",
+                        "--samples=0",
+                        "--steps=20",
+                        "--rounds=" + ROUNDS,
+                        "--budget=100",
+                        "--wait-for-workers")));
+        ProcessId project = ProcessId.parse(owner.await("project ", SECONDS));
+        Forked worker = keep(old.start(folder.resolve("worker.txt"), worker("solver-1", "--project=" + project)));
+        trainOneRound(worker);
+        old.run(folder.resolve("backup.txt"), "backup", "--gateway=" + gateway, "--out=" + folder.resolve("backup"));
+        step("release " + OLD_VERSION + " has trained a round and written a backup");
+
+        for (int node = 0; node < NODES; node++) {
+            replace(cluster, node, worker);
+            awaitTransfers(python);
+        }
+        assertThat(worker.said(PUBLISHED))
+                .as("the training has outlasted the upgrade")
+                .isLessThan(ROUNDS);
+        worker.resume();
+        assertThat(finish(worker)).contains("worked in " + ROUNDS + " rounds");
+        finish(owner);
+        step("the training is complete");
+
+        try (RemoteGateway remote = RemoteNetwork.at(gateway).connect()) {
+            var client = new NetworkClient(remote);
+            TinyProject.requireChargedNoneBut(client, project, Set.of());
+            assertThat(worker.lines("earned ")).isEqualTo(ROUNDS);
+            requirePaid(client, "solver-1", worker);
+            String model = verifyTraining(project);
+            awaitTransfers(python);
+            python.terminate();
+            assertThat(finish(python)).contains("published " + ROUNDS, "model " + model);
+
+            enactRulesVersion5(cluster);
+            step("rules version 5 is in force");
+            runBatchJob(project);
+            step("the batch job is done");
+            runBounty(client);
+            step("the bounty is paid");
+
+            Payments.check(GatewayLogSource.of(remote), folder.resolve("export"), List.of());
+            requireBackupContinued();
+            requireEachTransferOnce(client, python);
+            step("the logs are verified");
+        }
+    }
+
+    /** One round runs while the node stops, another while it is away, and a third when it is back. */
+    private void replace(ThreeNodes cluster, int node, Forked worker) throws Exception {
+        cluster.awaitNothingAtRisk();
+        Forked leaving = cluster.nodes.get(node);
+        leaving.terminate();
+        trainOneRound(worker);
+        finish(leaving);
+        trainOneRound(worker);
+        cluster.upgrade(node, NEW_VERSION);
+        cluster.joined(node);
+        trainOneRound(worker);
+
+        JsonNode members =
+                run("cluster", "show", "--config=" + cluster.settings(node)).required("members");
+        assertThat(members).hasSize(NODES).allSatisfy(member -> {
+            boolean upgraded = ThreeNodes.NAMES.indexOf(member.required("name").asText()) <= node;
+            assertThat(member.required("version").asText()).isEqualTo(upgraded ? NEW_VERSION : OLD_VERSION);
+        });
+        step("node " + ThreeNodes.NAMES.get(node) + " is upgraded, after " + worker.said(PUBLISHED) + " rounds");
+    }
+
+    private static void trainOneRound(Forked worker) throws IOException, InterruptedException {
+        long before = worker.said(PUBLISHED);
+        worker.resume();
+        worker.awaitWords(PUBLISHED, before + 1, SECONDS);
+        worker.suspend();
+    }
+
+    /** The second of two more transfers was sent after this call. */
+    private static void awaitTransfers(Forked python) throws IOException, InterruptedException {
+        python.await(PAID, python.lines(PAID) + 2, SECONDS);
+    }
+
+    /** Checks what the old {@code train} has saved, by training it again with this build. Returns the model's id. */
+    private String verifyTraining(ProcessId project) throws IOException {
+        run("verify", folder.resolve("model-run/export-" + project.hash().brief()));
+        JsonNode verdict = run("verify", folder.resolve("model"), "--data", PENGUINS);
+        assertThat(verdict.required("reproduced").asBoolean()).isTrue();
+        assertThat(verdict.required("validationAccuracy").asDouble()).isGreaterThan(0.9);
+        return verdict.required("model").asText();
+    }
+
+    private void enactRulesVersion5(ThreeNodes cluster) throws IOException, InterruptedException {
+        assertThat(rulesVersion(cluster, 0)).isEqualTo(4);
+        JsonNode proposed = run("law", "propose", "--title=Upgrade", "rules-version=5", as("owner", "owner"));
+        run("law", "judge", proposed.required("amendment"), "--support=yes", as("owner", "owner"));
+        long deadline = Patience.until(SECONDS);
+        for (int node = 0; node < NODES; node++) {
+            while (rulesVersion(cluster, node) != 5) {
+                Patience.pauseBefore(deadline, "node " + ThreeNodes.NAMES.get(node) + " has rules version 5");
+            }
+            assertThat(cluster.metrics(node)).contains("autonet_law_ready 1.0");
+        }
+    }
+
+    private static int rulesVersion(ThreeNodes cluster, int node) throws IOException {
+        return run("law", "show", "--gateway=127.0.0.1:" + cluster.gateways.get(node))
+                .required("rulesVersion")
+                .asInt();
+    }
+
+    /** The old worker's successor sells, with the same key and folder. A network of 0.4 has no court until somebody creates one. */
+    private void runBatchJob(ProcessId project) throws IOException, InterruptedException {
+        String court = "--court="
+                + run("court", "create", "--name=disputes", as("owner", "owner"))
+                        .required("court")
+                        .asText();
+        Forked seller = start("seller", worker("solver-1", "--auto", court));
+        Path bought = folder.resolve("bought.csv");
+        Path local = folder.resolve("local.csv");
+
+        JsonNode job = run(
+                "infer",
+                "--model=" + project,
+                "--input=" + PENGUINS,
+                "--out=" + bought,
+                "--budget=1",
+                "--journal=" + folder.resolve("jobs"),
+                court,
+                as("owner", "owner"));
+        run("predict", folder.resolve("model"), PENGUINS, "--out=" + local);
+
+        assertThat(bought).hasSameBinaryContentAs(local);
+        assertThat(job.required("cost").asDouble()).isPositive();
+        seller.kill();
+    }
+
+    private void runBounty(NetworkClient client) throws IOException, InterruptedException {
+        Forked owner = start("bounty", train("bounty", "--bounty=100", "--rounds=1", "--joining-time=1s"));
+        String project = owner.await("project ", SECONDS);
+        Forked holder =
+                start("holder", worker("solver-2", "--project=" + project, "--data", PENGUINS, "--keep-data-private"));
+        finish(holder);
+        finish(owner);
+
+        Amount earned = requirePaid(client, "solver-2", holder);
+        assertThat(owner.text()).contains(earned.brief() + " of 100 ATN paid");
+        run("verify", folder.resolve("bounty"));
+    }
+
+    /** Each log of the old release's backup is the start of that log now. */
+    private void requireBackupContinued() {
+        ExportedLogs before = logs("backup");
+        assertThat(before.processes())
+                .isNotEmpty()
+                .allSatisfy(process -> assertThat(logs("export").entries(process, 0))
+                        .startsWith(before.entries(process, 0).toArray(Bytes[]::new)));
+    }
+
+    /** The payer's log has the acknowledged transfers and no others, each where its receipt says, and the payee has their sum. */
+    private void requireEachTransferOnce(NetworkClient client, Forked python) throws IOException, InterruptedException {
+        ProcessId account = ProcessId.parse(python.await("account ", SECONDS));
+        List<String> recorded = new ArrayList<>();
+        Amount sum = Amount.ZERO;
+        for (Bytes stored : logs("export").entries(account, 0)) {
+            SealedEntry entry = EntryCodec.read(account, stored);
+            if (entry.draft().input() instanceof Input.Signed signed
+                    && signed.command() instanceof AccountCommand.Transfer transfer) {
+                recorded.add(
+                        PAID + transfer.amount().units() + " " + entry.draft().slot() + " " + entry.hash());
+                sum = sum.plus(transfer.amount());
+            }
+        }
+        assertThat(python.text().lines().filter(line -> line.startsWith(PAID))).containsExactlyElementsOf(recorded);
+        assertThat(wealth(client, PAYEE)).isEqualTo(sum);
+        step(recorded.size() + " transfers are recorded once each");
+    }
+
+    private ExportedLogs logs(String name) {
+        return new ExportedLogs(new ExportFolder(folder.resolve(name)));
+    }
+
+    /** Returns what a worker's account has gained: most of the 100 ATN on offer, and what the worker has reported. */
+    private Amount requirePaid(NetworkClient client, String solver, Forked worker) throws IOException {
+        char[] password =
+                Files.readString(folder.resolve("network/d.password")).strip().toCharArray();
+        var identity = Keyring.open(folder.resolve("network/d.p12"), password).identity(solver);
+        Amount gain = wealth(client, identity.address()).minus(WORKER_FUNDS);
+        assertThat(gain).isBetween(Amount.ofTokens(50), Amount.ofTokens(100));
+        assertThat(worker.text()).contains("earned " + gain.brief() + " ATN, charged 0 ATN");
+        return gain;
+    }
+
+    private static Amount wealth(NetworkClient client, Hash address) {
+        return Local.await(client.account(address), SECONDS).state().total();
+    }
+
+    private String[] train(String name, Object... flags) {
+        return new TrainRuns(folder)
+                .command(
+                        name,
+                        PENGUINS,
+                        List.of("--label=species", "--solvers=1", "--publish-data", PHASES),
+                        List.of(flags),
+                        as("owner", "owner"));
+    }
+
+    private String[] worker(String name, Object... flags) {
+        return words("worker", "--work-dir=" + folder.resolve(name), List.of(flags), as("d", name));
+    }
+
+    private List<Object> as(String keystore, String name) {
+        return List.of("--gateway=" + gateway, TrainRuns.identity(folder.resolve("network"), keystore, name));
+    }
+
+    /** Runs a command of this build, which must succeed. */
+    private static JsonNode run(Object... command) throws IOException {
+        return JsonMappers.JSON.readTree(Printed.by(words(List.of(command), "--json")));
+    }
+
+    private Forked start(String name, String... command) throws IOException {
+        return keep(Forked.start(folder.resolve(name + ".txt"), List.of(), command));
+    }
+
+    private Forked keep(Forked process) {
+        started.add(process);
+        return process;
+    }
+
+    private static String finish(Forked process) throws IOException, InterruptedException {
+        assertThat(process.status(SECONDS)).as(process.text()).isZero();
+        return process.text();
+    }
+
+    private void step(String what) {
+        System.out.println((System.nanoTime() - begunNanos) / 1_000_000_000 + " s: " + what);
+    }
+
+    /** The end of each program's output, and of each node's log. */
+    private String lastLines() throws IOException {
+        var all = new StringBuilder();
+        try (Stream<Path> files = Files.walk(folder, 2)) {
+            for (Path file : files.filter(
+                            each -> each.endsWith("node.log") || each.toString().endsWith(".txt"))
+                    .sorted()
+                    .toList()) {
+                List<String> lines = Files.readAllLines(file);
+                all.append(file).append(":\n");
+                lines.stream()
+                        .skip(Math.max(0, lines.size() - LINES_SHOWN))
+                        .forEach(line -> all.append("  ").append(line).append('\n'));
+            }
+        }
+        return all.toString();
+    }
+}
