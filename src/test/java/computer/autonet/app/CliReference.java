@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
-/** Generates a page for each group of commands in {@code --help}, and their index with the shared flags. */
+/** Generates a page for each group of commands in {@code --help}, and their index with usages and shared flags. */
 final class CliReference {
     static final Path INDEX = Path.of("docs", "cli.md");
     static final Path FOLDER = Path.of("docs", "cli");
@@ -26,6 +26,7 @@ final class CliReference {
 
     private static final Pattern FLAG = Pattern.compile("(?m)^  (?:-\\w, |    )(--\\S+)(.*\n(?: {8,}.*\n)*)");
     private static final Pattern GROUP = Pattern.compile("(?m)^(\\S.*):\n(  [a-z].*\n(?: .*\n)*)");
+    private static final Pattern USAGE = Pattern.compile("(?m)^Usage: .*\n(?: +.*\n)*");
     private static final Pattern MEMBER = Pattern.compile("(?m)^  ([a-z][a-z-]*)");
 
     private record Flag(String name, String description) {
@@ -74,7 +75,7 @@ final class CliReference {
                 command.getSubcommands().values().stream().distinct().flatMap(CliReference::runnable));
     }
 
-    /** The index from {@link #HEADING} on. It has an anchor for each command, so links to it survive a change of groups. */
+    /** The index from {@link #HEADING} on. */
     String index() {
         var page = new StringBuilder(HEADING).append(GeneratedPage.notice(HelpTest.class));
         for (Group group : groups) {
@@ -86,6 +87,10 @@ final class CliReference {
                         GeneratedPage.escape(purpose(command)),
                         runnable(command).map(each -> link(group, each)).collect(Collectors.joining(", "))));
             }
+        }
+        page.append("\n## Usage\n");
+        for (Group group : groups) {
+            group.commands().stream().flatMap(CliReference::runnable).forEach(each -> page.append(usage(group, each)));
         }
         page.append("\n## Shared flags\n")
                 .append(
@@ -105,9 +110,20 @@ final class CliReference {
 
     private static String link(Group group, CommandLine command) {
         String name = command.getCommandSpec().qualifiedName();
-        String anchor = GeneratedPage.anchor(name);
-        return "<a id=\"%s\"></a>[%s](cli/%s#%s)"
-                .formatted(anchor, name.replaceFirst("^autonet (\\S+ )?", ""), group.file(), anchor);
+        return "[%s](%s)".formatted(name.replaceFirst("^autonet (\\S+ )?", ""), target(group, command));
+    }
+
+    /** The compatibility check reads each command's required flags and arguments from this form. */
+    private static String usage(Group group, CommandLine command) {
+        String name = command.getCommandSpec().qualifiedName();
+        MatchResult usage =
+                USAGE.matcher(command.getUsageMessage()).results().findFirst().orElseThrow();
+        return "\n### %s\n```\n%s```\n[Full help](%s)\n".formatted(name, usage.group(), target(group, command));
+    }
+
+    private static String target(Group group, CommandLine command) {
+        return "cli/" + group.file() + "#"
+                + GeneratedPage.anchor(command.getCommandSpec().qualifiedName());
     }
 
     Map<Path, String> pages() {
