@@ -3,14 +3,22 @@
 import asyncio
 import json
 import os
+import re
 import shlex
 import sys
+from pathlib import Path
 
 from mcp import Client, StdioServerParameters
 
 SETTINGS = json.loads(sys.argv[1])
 PROGRAM = SETTINGS["program"]
 ROWS = [json.loads(SETTINGS.get("row", "{}"))]
+MANUAL = Path(__file__).resolve().parents[3] / "docs/agents.md"
+
+
+def documented_tools():
+    cells = re.findall(r"(?m)^\| (`[a-z][^|]*)\|", MANUAL.read_text(encoding="utf-8"))
+    return {name for cell in cells for name in re.findall(r"`(\w+)`", cell)}
 
 
 async def call(client, tool, code=None, **arguments):
@@ -90,7 +98,8 @@ async def main():
     arguments = [*PROGRAM[1:], "mcp", *SETTINGS["flags"]]
     server = StdioServerParameters(command=PROGRAM[0], args=arguments, env=dict(os.environ))
     async with Client(server, message_handler=note) as client:
-        assert len((await client.list_tools()).tools) == 14
+        offered = {tool.name for tool in (await client.list_tools()).tools}
+        assert offered == documented_tools(), offered ^ documented_tools()
         if "--publish-data" in arguments:
             result = await train_on_network(client)
         else:
