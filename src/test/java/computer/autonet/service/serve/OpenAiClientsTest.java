@@ -1,7 +1,6 @@
 package computer.autonet.service.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,9 +9,11 @@ import computer.autonet.adapter.llm.ChatEndpoint;
 import computer.autonet.adapter.llm.ChatJudge;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.port.llm.Judge;
 import computer.autonet.testkit.PythonPeer;
 import computer.autonet.testkit.Subprocess;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -136,8 +137,14 @@ class OpenAiClientsTest {
         new ChatJudge(List.of(endpoint), false, notices::add).check();
         // So small a model may rule wrongly, but nothing may be wrong with the endpoint.
         assertThat(notices).allMatch(notice -> notice.contains("easy trial question"));
-        // The log probabilities show the judge that this model, without a schema, does not begin with a number.
-        assertThatThrownBy(new ChatJudge(endpoint)::check)
-                .hasMessageStartingWith("NO_RULING: the model begins with 'The'");
+        // This model does not begin with a number, so a judge that reads log probabilities asks again under a schema.
+        var brief = new Judge.Brief(
+                "Was the parcel delivered?",
+                "",
+                List.of("The recipient signed for the parcel and confirms that it arrived."),
+                List.of("yes", "no"));
+        assertThat(new ChatJudge(endpoint).judge(brief).transcript())
+                .asString(StandardCharsets.UTF_8)
+                .contains("json_schema");
     }
 }
