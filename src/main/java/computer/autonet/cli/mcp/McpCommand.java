@@ -71,6 +71,11 @@ public final class McpCommand implements Callable<Integer>, LocalByDefault {
             description = "Let the agent train on the network. Anyone there can read the data that it uploads.")
     boolean publishData;
 
+    @Option(
+            names = "--whole-results",
+            description = "Do not cut results to 40,000 characters, as suits a program rather than a model.")
+    boolean wholeResults;
+
     public McpCommand(CliContext context) {
         this.context = context;
     }
@@ -104,7 +109,7 @@ public final class McpCommand implements Callable<Integer>, LocalByDefault {
         try (var trainings = new AgentTrainings(folder)) {
             List<AgentTool> tools = new ArrayList<>(new DataTools(folder).tools());
             tools.addAll(new TrainingTools(folder, trainings, network).tools());
-            tools.replaceAll(ResultLimit::applyTo);
+            tools.replaceAll(tool -> ResultLimit.applyTo(tool, wholeResults));
             network.ifPresent(connection -> {
                 tools.addAll(new TradeTools(folder, connection, new AvoidedProviders()).tools());
                 tools.addAll(new VotingTools(connection).tools());

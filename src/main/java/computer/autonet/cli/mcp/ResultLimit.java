@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Keeps the results of local tools within what clients pass to a model: commonly 25,000 tokens, at two digits a token. */
 final class ResultLimit {
@@ -20,11 +19,10 @@ final class ResultLimit {
     /** More would fill a model's context. */
     static final int MAX_PREDICTIONS = 100;
 
-    private static final int TOP_CLASSES = 5;
-
     private ResultLimit() {}
 
-    static AgentTool applyTo(AgentTool tool) {
+    /** @param whole limits only the number of predictions, as for a call that lists its rows, whose caller chose the size */
+    static AgentTool applyTo(AgentTool tool, boolean whole) {
         return new AgentTool(
                 tool.name(),
                 tool.description(),
@@ -32,15 +30,17 @@ final class ResultLimit {
                 tool.quotes(),
                 tool.required(),
                 tool.optional(),
-                arguments -> fit((ObjectNode) tool.handler().call(arguments)));
+                arguments -> fit(
+                        (ObjectNode) tool.handler().call(arguments),
+                        whole || arguments.json(DataTools.ROWS).isPresent() ? Integer.MAX_VALUE : MAX_CHARS));
     }
 
-    /** Gives up improbable classes first, then rows, and then the ends of the largest values, which {@code shortened} names. */
-    static ObjectNode fit(ObjectNode result) {
+    /** Gives up whole rows first, which {@code omitted} counts, and then the ends of the largest values, which {@code shortened} names. */
+    static ObjectNode fit(ObjectNode result, int maxChars) {
         if (result.get("predictions") instanceof ArrayNode rows) {
-            fitPredictions(result, rows);
+            fitPredictions(result, rows, maxChars);
         }
-        while (size(result) > MAX_CHARS) {
+        while (size(result) > maxChars) {
             Set<String> places = new TreeSet<>();
             result.path("shortened").forEach(place -> places.add(place.asText()));
             result.remove("shortened");
@@ -52,20 +52,13 @@ final class ResultLimit {
         return result;
     }
 
-    private static void fitPredictions(ObjectNode result, ArrayNode rows) {
+    private static void fitPredictions(ObjectNode result, ArrayNode rows, int maxChars) {
         int total = rows.size();
         while (rows.size() > MAX_PREDICTIONS) {
             rows.remove(rows.size() - 1);
         }
         result.put("omitted", total);
-        JsonNode labels = result.path("labels");
-        if (size(result) > MAX_CHARS && labels.size() > TOP_CLASSES) {
-            result.remove("labels");
-            rows.valueStream()
-                    .filter(row -> row.has("probabilities"))
-                    .forEach(row -> keepTopClasses((ObjectNode) row, labels));
-        }
-        int excess = size(result) - MAX_CHARS;
+        int excess = size(result) - maxChars;
         while (excess > 0 && rows.size() > 1) {
             excess -= size(rows.remove(rows.size() - 1));
         }
@@ -74,16 +67,6 @@ final class ResultLimit {
         } else {
             result.remove("omitted");
         }
-    }
-
-    private static void keepTopClasses(ObjectNode row, JsonNode labels) {
-        JsonNode all = row.remove("probabilities");
-        ObjectNode top = row.putObject("top");
-        IntStream.range(0, all.size())
-                .boxed()
-                .sorted(Comparator.comparingDouble(i -> -all.path(i).asDouble()))
-                .limit(TOP_CLASSES)
-                .forEach(i -> top.set(labels.path(i).asText(), all.path(i)));
     }
 
     /** Drops the last quarter of a list, a text or a map of small values. Any other object keeps its fields. */

@@ -56,7 +56,7 @@ public enum RulesFeature {
     TASK_PROPOSERS(3, "training with proposers of tasks"),
     VOTING_TIME(4, "an expected time for votes");
 
-    /** The version of new networks. It is unreleased, so new features belong to it. */
+    /** The version of new networks. Once it is released, a new feature needs the next one. */
     public static final int LATEST_VERSION = 5;
 
     private static final String UPGRADE =

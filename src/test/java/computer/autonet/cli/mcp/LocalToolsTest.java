@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,12 +27,12 @@ class LocalToolsTest {
     @TempDir
     Path root;
 
-    private McpExchange server() {
+    private McpExchange server(String... flags) {
         return new McpExchange(
                 (place, timeout) -> {
                     throw new AssertionError("no network is needed");
                 },
-                List.of("--root=" + root));
+                Stream.concat(Stream.of("--root=" + root), Stream.of(flags)).toList());
     }
 
     @Test
@@ -82,6 +83,41 @@ class LocalToolsTest {
                         .at("/untrusted/message")
                         .asText())
                 .contains("column", "--test=x");
+    }
+
+    @Test
+    void aPreviewOfManyClassesKeepsEveryKeyAndListedRowsAreNeverCut() throws Exception {
+        Path data = Files.write(
+                root.resolve("d.csv"),
+                Stream.concat(
+                                Stream.of("x,y"),
+                                IntStream.range(0, 400).mapToObj(i -> (i % 40 + i / 400.0) + ",intent_" + i % 40))
+                        .toList());
+        ModelFolder.write(root.resolve("m"), LocalModels.trees(data, "y"), LocalModels.CARD);
+        List<String> rows =
+                IntStream.range(0, 100).mapToObj(i -> "{'x':" + i % 40 + "}").toList();
+
+        JsonNode preview =
+                server().call("predict", "{'model':'m','data':'d.csv'}").get("untrusted");
+        JsonNode whole = server("--whole-results")
+                .call("predict", "{'model':'m','data':'d.csv'}")
+                .get("untrusted");
+        JsonNode listed =
+                server().call("predict", "{'model':'m','rows':" + rows + "}").get("untrusted");
+
+        int shown = preview.get("predictions").size();
+        assertThat(preview.toString()).hasSizeLessThanOrEqualTo(ResultLimit.MAX_CHARS);
+        assertThat(shown)
+                .isBetween(1, 99)
+                .isEqualTo(400 - preview.get("omitted").asInt());
+        assertThat(preview.get("labels")).hasSize(40).isEqualTo(whole.get("labels"));
+        assertThat(preview.get("predictions").get(shown - 1))
+                .isEqualTo(whole.get("predictions").get(shown - 1));
+        for (JsonNode result : List.of(whole, listed)) {
+            assertThat(result.get("predictions"))
+                    .hasSize(100)
+                    .allMatch(row -> row.get("probabilities").size() == 40);
+        }
     }
 
     @Test

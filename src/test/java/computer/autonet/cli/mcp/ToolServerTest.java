@@ -106,24 +106,23 @@ class ToolServerTest {
     }
 
     @Test
-    void aLongResultLosesImprobableClassesOrRowsAndSaysSo() {
+    void aLongResultLosesRowsOrEndsAndSaysSo() {
         List<Double> values = IntStream.range(0, 77).mapToObj(i -> i / 2926.0).toList();
-        List<String> labels = IntStream.range(0, 77).mapToObj(i -> "c" + i).toList();
-        JsonNode classes = ResultLimit.fit(JSON.valueToTree(
-                Map.of("labels", labels, "predictions", Collections.nCopies(150, Map.of("probabilities", values)))));
         JsonNode vectors = ResultLimit.fit(
-                JSON.valueToTree(Map.of("predictions", Collections.nCopies(150, Map.of("embedding", values)))));
-        JsonNode other = ResultLimit.fit(JSON.valueToTree(Map.of(
-                "text", "é".repeat(90_000), "result", Map.of("score", 1, "matrix", Collections.nCopies(77, values)))));
+                JSON.valueToTree(Map.of("predictions", Collections.nCopies(150, Map.of("embedding", values)))),
+                ResultLimit.MAX_CHARS);
+        JsonNode other = ResultLimit.fit(
+                JSON.valueToTree(Map.of(
+                        "text",
+                        "é".repeat(90_000),
+                        "result",
+                        Map.of("score", 1, "matrix", Collections.nCopies(77, values)))),
+                ResultLimit.MAX_CHARS);
 
-        assertThat(classes.at("/predictions/99/top").fieldNames())
-                .toIterable()
-                .containsExactly("c76", "c75", "c74", "c73", "c72");
         assertThat(vectors.get("predictions").size() + vectors.get("omitted").asInt())
                 .isEqualTo(150);
         assertThat(other.get("shortened")).map(JsonNode::asText).containsExactly("result", "text");
         assertThat(other.at("/result/score").asInt()).isEqualTo(1);
-        assertThat(List.of(classes, vectors, other))
-                .allMatch(result -> result.toString().length() <= ResultLimit.MAX_CHARS);
+        assertThat(List.of(vectors, other)).allMatch(result -> result.toString().length() <= ResultLimit.MAX_CHARS);
     }
 }
