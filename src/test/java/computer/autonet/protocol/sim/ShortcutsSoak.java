@@ -127,8 +127,11 @@ class ShortcutsSoak {
         OwnerDataWorkshop workshop = court.workshop;
         workshop.rounds = 5;
         workshop.phases = PhaseTimes.each(20_000);
-        // One machine, so that a seat can read the solvers' losses.
-        workshop.machines.subList(1, 3).clear();
+        // On one machine, a seat can read all solvers' losses. Otherwise the honest seat needs a machine without colluders,
+        // because an engine's participants share their replays (WORK-23).
+        if (voting == Voting.ALL_LEAK) {
+            workshop.machines.subList(1, 3).clear();
+        }
         court.cheat(voting, 4);
         if (challenging == Challenging.SELF_CHALLENGE || challenging == Challenging.UNWATCHED_FORGERY) {
             court.cheat(new Collusion(5, segment -> true), 1, 4, 5);
