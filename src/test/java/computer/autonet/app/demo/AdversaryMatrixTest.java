@@ -24,7 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code autonet.adversaries} asks for it. {@code all} is everything; {@code honest,solver:random@3} is the honest run of
  * each seed and one adversary on seed 3.
  */
-@EnabledIfSystemProperty(named = "autonet.adversaries", matches = ".+")
+@EnabledIfSystemProperty(
+        named = "autonet.adversaries",
+        matches = ".+",
+        disabledReason = "AdversaryMatrixTest takes hours; run it with -Dautonet.adversaries=all")
 class AdversaryMatrixTest {
     private static final int SEEDS = 5;
     /** Three of the 297 images on which digits are measured are more than that, and chance moves as many from run to run. */

@@ -127,8 +127,8 @@ class ShortcutsSoak {
         OwnerDataWorkshop workshop = court.workshop;
         workshop.rounds = 5;
         workshop.phases = PhaseTimes.each(20_000);
-        // On one machine, a seat can read all solvers' losses. Otherwise the honest seat needs a machine without colluders,
-        // because an engine's participants share their replays (WORK-23).
+        // On one machine, a seat can read all solvers' losses. Otherwise the honest seat needs a machine without
+        // colluders, because an engine's participants share their replays (WORK-23).
         if (voting == Voting.ALL_LEAK) {
             workshop.machines.subList(1, 3).clear();
         }
