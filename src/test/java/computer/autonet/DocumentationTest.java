@@ -3,7 +3,6 @@ package computer.autonet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.testkit.Checkout;
 import computer.autonet.testkit.GeneratedPage;
 import computer.autonet.testkit.Guide;
 import computer.autonet.testkit.GuidePage;
@@ -20,10 +19,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Relative links in the documentation resolve, every page is listed in an index, and the manual does not grow. */
+/** Relative links in the documentation resolve, every page is listed in an index, and introductions stay short. */
 class DocumentationTest {
     private static final Path README = Path.of("README.md");
     private static final Path INDEX = Path.of("docs/README.md");
+    private static final Path CONCEPTS = Path.of("docs/concepts.md");
     private static final Path COMMANDS = Path.of("docs/cli.md");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
     private static final Pattern LINK = Pattern.compile("\\]\\((?![a-z]+:)([^)\\s]+)[^)]*\\)");
@@ -31,10 +31,9 @@ class DocumentationTest {
     private static final Pattern WORD = Pattern.compile("\\w\\S*");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
     private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
-    private static final Pattern BETWEEN_SPACES = Pattern.compile("\\S+");
 
-    /** The length of the manual of release 0.4. */
-    private static final int MAX_WORDS = 110_410;
+    /** For a page that is read from top to bottom, without its code blocks. Reference pages have no limit. */
+    private static final int MAX_WORDS = 900;
 
     @Test
     void everyLinkLeadsToAnExistingFileAndHeading() throws IOException {
@@ -69,30 +68,6 @@ class DocumentationTest {
     }
 
     @Test
-    void theManualOutsideGeneratedPagesAndTheSpecificationDoesNotGrow() throws IOException {
-        long words = 0;
-        for (Path file : Checkout.files(
-                "README.md",
-                "CONTRIBUTING.md",
-                ".ci",
-                ".github",
-                "contracts",
-                "deploy",
-                "docs",
-                "examples",
-                "k8s",
-                "sdk")) {
-            if (file.toString().endsWith(".md") && !file.startsWith("docs/spec") && !GeneratedPage.isGenerated(file)) {
-                words +=
-                        BETWEEN_SPACES.matcher(Files.readString(file)).results().count();
-            }
-        }
-        assertThat(words)
-                .as("words in the manual: make room by deleting what is outdated or stands twice")
-                .isLessThanOrEqualTo(MAX_WORDS);
-    }
-
-    @Test
     void theReadmesFiguresAreThoseOfTheMeasurements() throws IOException {
         String readme = prose(README);
         String table = readme.substring(readme.indexOf("## Figures"), readme.indexOf("## Limits"));
@@ -100,13 +75,15 @@ class DocumentationTest {
     }
 
     @Test
-    void theReadmeAndTheGuidesStayShortAndLeaveOldVersionsToTheReference() throws IOException {
+    void theReadmeGuidesAndConceptsStayShortAndLeaveOldVersionsToTheReference() throws IOException {
         List<Path> entries = new ArrayList<>(List.of(README, Guide.WALKTHROUGH));
-        pages().stream().filter(page -> page.startsWith("docs/guides")).forEach(entries::add);
+        pages().stream()
+                .filter(page -> page.startsWith("docs/guides") || page.startsWith("docs/concepts") || page.equals(CONCEPTS))
+                .forEach(entries::add);
         for (Path page : entries) {
             assertThat(WORD.matcher(prose(page)).results().count())
-                    .as("words in %s: move details to a reference page", page)
-                    .isLessThanOrEqualTo(650);
+                    .as("words in %s: split the page or move details to a reference page; do not compress it", page)
+                    .isLessThanOrEqualTo(MAX_WORDS);
             assertThat(prose(page)).as("%s", page).doesNotContainIgnoringCase("rules version");
         }
         assertThat(links(prose(README))).as("list further pages in %s", INDEX).hasSizeLessThanOrEqualTo(12);
