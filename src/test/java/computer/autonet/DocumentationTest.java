@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -23,11 +24,13 @@ import org.junit.jupiter.api.io.TempDir;
 class DocumentationTest {
     private static final Path README = Path.of("README.md");
     private static final Path INDEX = Path.of("docs/README.md");
+    private static final Path ARCHITECTURE = Path.of("docs/architecture.md");
     private static final Path CONCEPTS = Path.of("docs/concepts.md");
     private static final Path COMMANDS = Path.of("docs/cli.md");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
     private static final Pattern LINK = Pattern.compile("\\]\\((?![a-z]+:)([^)\\s]+)[^)]*\\)");
     private static final Pattern FIGURE = Pattern.compile("-?\\d+([.,]\\d+)?(%| s\\b| MB)|-?\\d+[.,]\\d+");
+    private static final Pattern RULE = Pattern.compile("(?m)^\\| ([A-Z]+)-(\\d{2}) \\|");
     private static final Pattern WORD = Pattern.compile("\\w\\S*");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
     private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
@@ -65,6 +68,51 @@ class DocumentationTest {
             }
         }
         assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void theTableOfActorsHasEachWithItsOwnRulesSpecificationAndTest() throws IOException {
+        List<String> rows = prose(ARCHITECTURE)
+                .lines()
+                .dropWhile(line -> !line.startsWith("|"))
+                .takeWhile(line -> line.startsWith("|"))
+                .skip(2)
+                .toList();
+        List<String> listed = new ArrayList<>();
+        for (String row : rows) {
+            String[] cells = row.split("\\|");
+            Path actor = linkedFile(cells[1]);
+            Path specification = linkedFile(cells[4]);
+            listed.add(stem(actor));
+            assertThat(Files.readString(actor))
+                    .as("%s names the rules and the specification of its row", actor)
+                    .contains(stem(linkedFile(cells[3])), "docs/spec/" + specification.getFileName());
+            String[] rules = RULE.matcher(Files.readString(specification))
+                    .results()
+                    .map(id -> "void " + id.group(1).toLowerCase(Locale.ROOT) + id.group(2))
+                    .toArray(String[]::new);
+            assertThat(Files.readString(linkedFile(cells[5])))
+                    .as("%s tests a rule of %s", cells[5], specification)
+                    .containsAnyOf(rules);
+        }
+        try (Stream<Path> files = Files.list(Path.of("src/main/java/computer/autonet/entity"))) {
+            Stream<String> named = files.map(DocumentationTest::stem).filter(name -> name.endsWith("Actor"));
+            assertThat(listed)
+                    .as("the first table of %s", ARCHITECTURE)
+                    .containsExactlyInAnyOrderElementsOf(
+                            Stream.concat(named, Stream.of("PastryActor")).toList());
+        }
+    }
+
+    /** The target of a cell's link, whose text must be that file's name. */
+    private static Path linkedFile(String cell) {
+        Path file = ARCHITECTURE.resolveSibling(links(cell).get(0));
+        assertThat(cell).contains("[" + stem(file) + "]");
+        return file;
+    }
+
+    private static String stem(Path file) {
+        return String.valueOf(file.getFileName()).replaceFirst("\\.\\w+$", "");
     }
 
     @Test

@@ -10,7 +10,7 @@ import computer.autonet.protocol.aggregator.AggregatorRules;
 import computer.autonet.protocol.aggregator.AggregatorState;
 
 /**
- * Hosts a project's aggregation, and passes the turn on when an aggregator misses its deadline.
+ * Hosts a project's agreement on each round's average: the commitments to it, their reveals, and any dispute.
  *
  * <p>{@link AggregatorRules} decides each {@link AggregatorCommand} against the {@link AggregatorState}.
  * The specification is docs/spec/aggregator.md.

@@ -10,7 +10,9 @@ import computer.autonet.protocol.committee.CommitteeRules;
 import computer.autonet.protocol.committee.CommitteeState;
 
 /**
- * Hosts the validator set, which produces beacons and checkpoints.
+ * Hosts the network's validator set. Each validator submits a proof of its verifiable random function (VRF), and the hash of their
+ * outputs is the next beacon. The validators also sign checkpoints of all logs. This is not a round's committee of coordinators,
+ * which the project draws from a beacon ({@code protocol.project.Draws}).
  *
  * <p>{@link CommitteeRules} decides each {@link CommitteeCommand} against the {@link CommitteeState}.
  * The specification is docs/spec/committee.md.

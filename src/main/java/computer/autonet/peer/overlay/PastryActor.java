@@ -35,9 +35,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's part in the overlay: it greets whom it hears of and would know (OVER-11), and forgets who does not answer any more (OVER-12).
- * After Rowstron and Druschel, "Pastry", 2001, section 2.4; a newcomer asks for its neighbours itself, instead of having a message
- * passed on to them.
+ * Maintains a node's Pastry routing table and leaf set ({@link KnownNodes}): it contacts new peers that belong in them (OVER-11), and
+ * drops peers that stop answering (OVER-12). {@link Lookup} routes with these tables, to find the nodes that store a blob's fragments.
+ * Commands to processes do not use the overlay; Cluster Sharding routes those.
+ *
+ * <p>The specification is docs/spec/overlay.md. It follows Rowstron and Druschel, "Pastry", 2001, section 2.4, except that a new node
+ * asks for its neighbours itself, instead of having a join message routed to them.
  */
 final class PastryActor extends AbstractBehavior<PastryActor.Message> {
     private static final Logger LOG = LoggerFactory.getLogger(PastryActor.class);
