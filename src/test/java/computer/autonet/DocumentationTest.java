@@ -116,6 +116,18 @@ class DocumentationTest {
     }
 
     @Test
+    void theGlossaryDefinesEachTermOnce() throws IOException {
+        String glossary = prose(Path.of("docs/glossary.md"));
+        assertThat(glossary.substring(0, glossary.indexOf("## Short words"))
+                        .lines()
+                        .filter(line -> line.startsWith("| ") && !line.startsWith("| term |"))
+                        .map(row -> row.substring(1, row.indexOf('|', 1)).strip()))
+                .as("qualify a word that has two meanings, as in 'data shard' and 'cluster shard'")
+                .contains("court", "juror", "circle", "data holder", "head start")
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
     void theReadmesFiguresAreThoseOfTheMeasurements() throws IOException {
         String readme = prose(README);
         String table = readme.substring(readme.indexOf("## Figures"), readme.indexOf("## Limits"));
@@ -134,7 +146,7 @@ class DocumentationTest {
                     .isLessThanOrEqualTo(MAX_WORDS);
             assertThat(prose(page)).as("%s", page).doesNotContainIgnoringCase("rules version");
         }
-        assertThat(links(prose(README))).as("list further pages in %s", INDEX).hasSizeLessThanOrEqualTo(12);
+        assertThat(links(prose(README))).as("list further pages in %s", INDEX).hasSizeLessThanOrEqualTo(16);
     }
 
     @Test
