@@ -80,7 +80,7 @@ class DocumentationTest {
                 .toList();
         List<String> listed = new ArrayList<>();
         for (String row : rows) {
-            String[] cells = row.split("\\|");
+            String[] cells = row.split("\\|", -1);
             Path actor = linkedFile(cells[1]);
             Path specification = linkedFile(cells[4]);
             listed.add(stem(actor));
@@ -138,7 +138,8 @@ class DocumentationTest {
     void theReadmeGuidesAndConceptsStayShortAndLeaveOldVersionsToTheReference() throws IOException {
         List<Path> entries = new ArrayList<>(List.of(README, Guide.WALKTHROUGH));
         pages().stream()
-                .filter(page -> page.startsWith("docs/guides") || page.startsWith("docs/concepts") || page.equals(CONCEPTS))
+                .filter(page ->
+                        page.startsWith("docs/guides") || page.startsWith("docs/concepts") || page.equals(CONCEPTS))
                 .forEach(entries::add);
         for (Path page : entries) {
             assertThat(WORD.matcher(prose(page)).results().count())

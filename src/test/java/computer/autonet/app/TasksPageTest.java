@@ -21,7 +21,7 @@ class TasksPageTest {
     void everyCommandAndFlagOnThePageExists() throws IOException {
         List<String> commands = Files.readAllLines(Path.of("docs/tasks.md")).stream()
                 .filter(line -> line.startsWith("| "))
-                .flatMap(row -> CODE.matcher(row.split("\\|")[2]).results())
+                .flatMap(row -> CODE.matcher(row.split("\\|", -1)[2]).results())
                 .map(code -> code.group(1))
                 // Calls in Python and Java are no commands.
                 .filter(code -> !code.endsWith(")"))
@@ -41,7 +41,7 @@ class TasksPageTest {
     private static Stream<String> unknownWords(String text) {
         CommandLine command = AUTONET;
         List<String> unknown = new ArrayList<>();
-        for (String word : text.split(" ")) {
+        for (String word : text.split(" ", -1)) {
             CommandLine subcommand = command.getSubcommands().get(word);
             if (subcommand != null) {
                 command = subcommand;
