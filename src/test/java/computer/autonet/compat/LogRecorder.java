@@ -38,7 +38,9 @@ public final class LogRecorder {
             }
             try {
                 String[] fields = line.split(" +", 2);
-                List<LogSource> ledgers = LedgerCapture.during(() -> run(fields[1]));
+                List<LogSource> ledgers = LedgerCapture.during(() -> run(fields[1])).stream()
+                        .filter(ledger -> !ledger.processes().isEmpty())
+                        .toList();
                 assertThat(ledgers).as("the test's simulated networks").isNotEmpty();
                 for (int i = 0; i < ledgers.size(); i++) {
                     save(ledgers.get(i), Path.of(arguments[1], fields[0] + (ledgers.size() == 1 ? "" : "-" + (i + 1))));

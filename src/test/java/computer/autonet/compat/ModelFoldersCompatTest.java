@@ -64,20 +64,21 @@ class ModelFoldersCompatTest {
         }
     }
 
-    @Test
-    void aReleasedExportOfOneProjectStillVerifies() throws Exception {
-        Released.V0_4.unpack("export-project", folder);
+    @ParameterizedTest
+    @CsvSource({"V0_4, export-project", "V0_5, export-bounty"})
+    void aReleasedExportOfOneProjectStillVerifies(Released release, String name) throws Exception {
+        release.unpack(name, folder);
 
         String report = Printed.by("verify", folder.resolve("export").toString(), "--json");
 
         assertContains(
                 "verify",
                 new ObjectMapper().readTree(report),
-                Released.V0_4.expected().requiredAt("/exports/export-project"));
+                release.expected().requiredAt("/exports/" + name));
     }
 
     @ParameterizedTest
-    @CsvSource({"D98CDFE3, 3", "V0_4, 4"})
+    @CsvSource({"D98CDFE3, 3", "V0_4, 4", "V0_5, 5"})
     void aKilledTrainingKeepsItsRulesVersionAndEndsWithTheRecordedModels(Released release, int rulesVersion)
             throws Exception {
         JsonNode command = release.expected().path("training");

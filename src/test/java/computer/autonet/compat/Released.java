@@ -21,7 +21,8 @@ public enum Released {
     A7C07034("a7c07034"),
     AEA9C0EA("aea9c0ea"),
     D98CDFE3("d98cdfe3"),
-    V0_4("89c2d6fd");
+    V0_4("89c2d6fd"),
+    V0_5("039addd5");
 
     private final String commit;
 

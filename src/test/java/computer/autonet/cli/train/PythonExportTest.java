@@ -59,7 +59,8 @@ class PythonExportTest {
                 Path.of("src/test/python/model_folder.py"),
                 Released.AEA9C0EA.file("python/model_folder.py"),
                 Released.D98CDFE3.file("python/model_folder.py"),
-                Released.V0_4.file("python/model_folder.py"))) {
+                Released.V0_4.file("python/model_folder.py"),
+                Released.V0_5.file("python/model_folder.py"))) {
             JsonNode python = new ObjectMapper()
                     .readTree(PythonPeer.run(
                             script,

@@ -44,6 +44,7 @@ import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState.Stage;
+import computer.autonet.testkit.LedgerCapture;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,6 +114,7 @@ class ReportedProjectsTest extends Courtroom {
 
     @BeforeEach
     void appointTheCourt() {
+        LedgerCapture.register(genesis, network);
         found(2);
         var terms = new CourtTerms(
                 3,

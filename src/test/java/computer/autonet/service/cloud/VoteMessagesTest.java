@@ -21,6 +21,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Outcome;
+import computer.autonet.testkit.LedgerCapture;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,7 +31,9 @@ class VoteMessagesTest {
     private static final Hash OTHER = Hash.digest("other");
 
     private static CircleLedger network(boolean enacted) {
-        return new CircleLedger(KnownVersions.latest().with(Parameter.RULES_VERSION, enacted ? 5 : 4));
+        var network = new CircleLedger(KnownVersions.latest().with(Parameter.RULES_VERSION, enacted ? 5 : 4));
+        LedgerCapture.register(network.ledger);
+        return network;
     }
 
     private static String answer(CircleLedger network, SigningKey key, ProcessId target, Command command) {
