@@ -44,7 +44,8 @@ class JavaApiCompatTest {
 
     @Test
     void aReleaseFreezesTheApiPackageAndNoInternalOne(@TempDir Path sources) throws IOException {
-        for (String type : List.of("api/Model", "api/package-info", "client/Client", "ml/model/CpuFamily")) {
+        for (String type : List.of(
+                "api/Model", "api/package-info", "client/Client", "client/internal/Cache", "ml/model/CpuFamily")) {
             Path file = sources.resolve("computer/autonet/" + type + ".java");
             Files.createDirectories(file.getParent());
             Files.createFile(file);
