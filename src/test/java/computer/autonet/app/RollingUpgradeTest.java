@@ -47,17 +47,17 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The steps of docs/upgrade.md and docs/operate/rules.md, from the real programs of release 0.4 on Cassandra.
+ * The steps of docs/upgrade.md and docs/operate/rules.md, from the real programs of release 0.5 on Cassandra.
  *
  * <p>The old worker is the training's only solver, and the nodes' coordinators replay each of its updates. The test suspends
  * that worker between rounds, so that the training outlasts the upgrade on a machine of any speed.
  */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class RollingUpgradeTest {
-    private static final String OLD_COMMIT = "89c2d6fd";
-    private static final String OLD_VERSION = "0.4.0";
-    private static final String NEW_VERSION = "0.5.0";
+    private static final String OLD_COMMIT = "039addd5";
+    private static final String OLD_VERSION = "0.5.0";
+    private static final String NEW_VERSION = "0.6.0";
     private static final int NODES = ThreeNodes.NAMES.size();
 
     /** Any two nodes can fill a round. */
@@ -165,8 +165,8 @@ class RollingUpgradeTest {
             python.terminate();
             assertThat(finish(python)).contains("published " + ROUNDS, "model " + model);
 
-            enactRulesVersion5(cluster);
-            step("rules version 5 is in force");
+            enactRulesVersion6(cluster);
+            step("rules version 6 is in force");
             runBatchJob(project);
             step("the batch job is done");
             runBounty(client);
@@ -221,14 +221,14 @@ class RollingUpgradeTest {
         return verdict.required("model").asText();
     }
 
-    private void enactRulesVersion5(ThreeNodes cluster) throws IOException, InterruptedException {
-        assertThat(rulesVersion(cluster, 0)).isEqualTo(4);
-        JsonNode proposed = run("law", "propose", "--title=Upgrade", "rules-version=5", as("owner", "owner"));
+    private void enactRulesVersion6(ThreeNodes cluster) throws IOException, InterruptedException {
+        assertThat(rulesVersion(cluster, 0)).isEqualTo(5);
+        JsonNode proposed = run("law", "propose", "--title=Upgrade", "rules-version=6", as("owner", "owner"));
         run("law", "judge", proposed.required("amendment"), "--support=yes", as("owner", "owner"));
         long deadline = Patience.until(SECONDS);
         for (int node = 0; node < NODES; node++) {
-            while (rulesVersion(cluster, node) != 5) {
-                Patience.pauseBefore(deadline, "node " + ThreeNodes.NAMES.get(node) + " has rules version 5");
+            while (rulesVersion(cluster, node) != 6) {
+                Patience.pauseBefore(deadline, "node " + ThreeNodes.NAMES.get(node) + " has rules version 6");
             }
             assertThat(cluster.metrics(node)).contains("autonet_law_ready 1.0");
         }
@@ -240,13 +240,9 @@ class RollingUpgradeTest {
                 .asInt();
     }
 
-    /** The old worker's successor sells, with the same key and folder. A network of 0.4 has no court until somebody creates one. */
+    /** The old worker's successor sells, with the same key and folder. */
     private void runBatchJob(ProcessId project) throws IOException, InterruptedException {
-        String court = "--court="
-                + run("court", "create", "--name=disputes", as("owner", "owner"))
-                        .required("court")
-                        .asText();
-        Forked seller = start("seller", worker("solver-1", "--auto", court));
+        Forked seller = start("seller", worker("solver-1", "--auto"));
         Path bought = folder.resolve("bought.csv");
         Path local = folder.resolve("local.csv");
 
@@ -257,7 +253,6 @@ class RollingUpgradeTest {
                 "--out=" + bought,
                 "--budget=1",
                 "--journal=" + folder.resolve("jobs"),
-                court,
                 as("owner", "owner"));
         run("predict", folder.resolve("model"), PENGUINS, "--out=" + local);
 

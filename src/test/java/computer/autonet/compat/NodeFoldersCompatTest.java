@@ -128,7 +128,7 @@ class NodeFoldersCompatTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"D98CDFE3, 4", "V0_4, 5"})
+    @CsvSource({"D98CDFE3, 4", "V0_4, 5", "V0_5, 6"})
     void law03AReleasedNodeEnactsTheNextVersionAndThenReusesAStake(Released release, int next) throws Exception {
         List<String> later = FakeTime.afterTheEnactmentNotice();
         Path settings = unpackNode(release);

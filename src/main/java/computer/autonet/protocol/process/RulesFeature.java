@@ -57,7 +57,7 @@ public enum RulesFeature {
     VOTING_TIME(4, "an expected time for votes");
 
     /** The version of new networks. Once it is released, a new feature needs the next one. */
-    public static final int LATEST_VERSION = 5;
+    public static final int LATEST_VERSION = 6;
 
     private static final String UPGRADE =
             "upgrade every node, then have the guardians adopt: autonet law propose --title Upgrade rules-version=%s";
