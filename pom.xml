@@ -85,7 +85,7 @@
     <!-- A test that hangs ends the build after these seconds, with the reports of those before it. -->
     <surefire.timeout>2700</surefire.timeout>
     <!-- The named suites (CONTRIBUTING.md), which a plain run leaves out unless -Dtest names a class. -->
-    <tests.without>integration,compat,faults,kubernetes,contracts-long,models,windows,devices,soak</tests.without>
+    <tests.without>integration,compat,faults,cassandra,kubernetes,contracts-long,models,windows,devices,soak</tests.without>
     <tests.with></tests.with>
     <tests.jvms>2</tests.jvms>
     <!-- 1: the tests' JVMs compile quickly and not thoroughly. -DargLine on the command line does not reach them. -->
@@ -754,6 +754,21 @@
                 <compileSourceRoot>${project.basedir}/src/test/java</compileSourceRoot>
                 <compileSourceRoot>${project.build.directory}/generated-test-sources/messages</compileSourceRoot>
               </compileSourceRoots>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- src/test/test runs the static checks on copies of the tests that changed, and discards the classes. -->
+            <id>changed-tests</id>
+            <phase>none</phase>
+            <goals>
+              <goal>testCompile</goal>
+            </goals>
+            <configuration>
+              <compileSourceRoots>
+                <compileSourceRoot>${project.build.directory}/changed-tests/java</compileSourceRoot>
+              </compileSourceRoots>
+              <outputDirectory>${project.build.directory}/changed-tests/classes</outputDirectory>
+              <useIncrementalCompilation>false</useIncrementalCompilation>
             </configuration>
           </execution>
         </executions>

@@ -14,14 +14,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Resuming, sharding and skipping in {@code src/test/test}, in a checkout whose tools are scripts that record their calls. */
+/** Skipping what has passed, resuming and sharding in {@code src/test/test}, in a checkout whose tools are scripts that record their calls. */
 @Timeout(300)
 class TestRunnerTest {
     private static final String MAIN = "src/main/Main.java";
+    private static final List<String> GATE =
+            List.of("unit-ATest", "unit-BTest", "compat-ATest", "compat-CTest", "recorded-1", "recorded-2");
 
     /**
      * Compiles a goal only if its list of inputs is empty. A test source lists its stages, and the file {@code target/STAGE-CLASS}
-     * makes it fail there.
+     * makes it fail there. Each class skips a test unless {@code target/tools} exists.
      */
     private static final String MAVEN = """
             for word; do
@@ -34,6 +36,9 @@ class TestRunnerTest {
             done
             case $* in
               *spotless:check*) echo format >>target/calls ;;
+              *@changed-tests*)
+                echo "checked $(cd target/changed-tests/java && echo p/*)" >>target/calls
+                ! grep -rq unused target/changed-tests || echo '[WARNING] /Some.java:[1,1] [UnusedVariable] never read' ;;
               *-DskipTests*)
                 echo build >>target/calls
                 mkdir -p target/classes && touch target/autonet.jar
@@ -50,11 +55,13 @@ class TestRunnerTest {
                 for class in ATest BTest CTest; do
                   grep -qx "$stage" "src/test/java/p/$class.java" && ! grep -qx "p/$class.java" "$excludes" || continue
                   echo "$stage-$class" >>target/calls
-                  failures=0
+                  failures=0 skipped=0
+                  [ -f target/tools ] || skipped=1
                   [ ! -f "target/$stage-$class" ] || failures=1 status=1
-                  printf '<testsuite name="%s" tests="2" errors="0" skipped="1" failures="%s">\\n%s\\n</testsuite>' \\
-                    "$class" "$failures" '<skipped message="set AUTONET_TEST_DATA"/>' >"$reports/TEST-p.$class.xml"
+                  printf '<testsuite name="%s" tests="2" errors="0" skipped="%s" failures="%s">\\n%s\\n</testsuite>' \\
+                    "$class" "$skipped" "$failures" '<skipped message="set AUTONET_TEST_DATA"/>' >"$reports/TEST-p.$class.xml"
                 done
+                [ ! -f target/meanwhile ] || sh target/meanwhile
                 exit "$status" ;;
             esac
             """;
@@ -80,7 +87,7 @@ class TestRunnerTest {
         write("src/test/java/p/ATest.java", "unit\ncompat");
         write("src/test/java/p/BTest.java", "unit");
         write("src/test/java/p/CTest.java", "compat");
-        for (String name : List.of("test", "progress", "summary", "fingerprints", "selection")) {
+        for (String name : List.of("test", "progress", "summary", "fingerprints", "selection", "class-inputs.awk")) {
             Path file = Path.of("src/test", name);
             Files.copy(file, checkout.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
         }
@@ -132,13 +139,115 @@ class TestRunnerTest {
         assertThat(output()).contains("5 passed, 0 failed, 5 skipped");
     }
 
+    /** Runs the gate once, with nothing skipped. */
+    private void passTheGate() throws Exception {
+        write("target/tools", "");
+        assertThat(classesOfTheGate()).containsExactlyInAnyOrderElementsOf(GATE);
+    }
+
+    private List<String> classesOfTheGate(String... more) throws Exception {
+        return run(0, "--suite unit --suite compat " + String.join(" ", more)).stream()
+                .filter(call -> call.endsWith("Test") || call.startsWith("recorded"))
+                .toList();
+    }
+
     @Test
-    void aRunWithOtherSourcesOrArgumentsIsNotResumed() throws Exception {
-        run(0, "--suite compat");
-        write("docs/page.md", "tests read this");
-        assertThat(run(0, "--suite compat --resume"))
-                .containsExactlyInAnyOrder("compat-ATest", "compat-CTest", "recorded-1", "recorded-2");
-        assertThat(run(0, "--suite compat --resume -Dtests.jit=4")).contains("compat-ATest");
+    void whatHasPassedIsNotRepeatedEvenAfterAnotherSuiteButIsCounted() throws Exception {
+        passTheGate();
+        run(0, "--suite models");
+        assertThat(output()).contains("0 passed, 0 failed, 0 skipped");
+
+        assertThat(run(0, "--suite unit --suite compat")).containsExactly("protos");
+        assertThat(output()).contains("unit: unchanged since it passed", "8 passed, 0 failed, 0 skipped");
+        assertThat(classesOfTheGate("--again")).containsExactlyInAnyOrderElementsOf(GATE);
+    }
+
+    @Test
+    void aChangeToTheProductItsTestDataOrTheArgumentsRepeatsEverything() throws Exception {
+        passTheGate();
+        for (String file : List.of(MAIN, "src/test/resources/fixture.md", "data/table.csv")) {
+            write(file, "changed");
+            assertThat(classesOfTheGate()).as(file).containsExactlyInAnyOrderElementsOf(GATE);
+        }
+        assertThat(classesOfTheGate("-Dtests.jit=4")).containsExactlyInAnyOrderElementsOf(GATE);
+    }
+
+    @Test
+    void aChangeToTheManualRepeatsOnlyWhatReadsIt() throws Exception {
+        write("src/test/java/p/BTest.java", "unit\nimport q.Pages;");
+        write("src/test/java/q/Pages.java", "Path.of(\"docs/page.md\")");
+        write("src/test/java/p/CTest.java", "compat\n// See \"docs/page.md\" and Pages.");
+        passTheGate();
+
+        write("docs/page.md", "changed");
+        assertThat(run(0, "--suite unit --suite compat")).containsExactly("protos", "unit-BTest");
+        write("docs/cli.md", "the recordings' checker reads this");
+        assertThat(classesOfTheGate()).containsExactlyInAnyOrder("unit-BTest", "recorded-1", "recorded-2");
+    }
+
+    @Test
+    void aChangeToATestRepeatsTheClassesThatReachItOrListAllTests() throws Exception {
+        write("src/test/java/p/BTest.java", "unit\nnew Fixture()");
+        write("src/test/java/p/Fixture.java", "q.Keys.of(1)");
+        write("src/test/java/q/Keys.java", "");
+        write("src/test/java/p/CTest.java", "compat\nFiles.walk(Path.of(\"src/test/java\"))");
+        passTheGate();
+
+        write("src/test/java/q/Keys.java", "changed");
+        assertThat(classesOfTheGate()).containsExactlyInAnyOrder("unit-BTest", "compat-CTest");
+        write("src/test/java/p/ATest.java", "unit");
+        assertThat(classesOfTheGate()).containsExactlyInAnyOrder("unit-ATest", "compat-CTest");
+        assertThat(output()).as("without the class that left compat").contains("6 passed");
+    }
+
+    @Test
+    void aClassThatAResourceNamesCountsForEveryTest() throws Exception {
+        write("src/test/resources/META-INF/services/Family", "computer.autonet.toy.Linear");
+        write("src/test/java/computer/autonet/toy/Linear.java", "");
+        passTheGate();
+
+        write("src/test/java/computer/autonet/toy/Linear.java", "changed");
+        assertThat(classesOfTheGate()).hasSize(4).allMatch(call -> call.endsWith("Test"));
+    }
+
+    @Test
+    void aFailedClassRunsUntilItPasses() throws Exception {
+        write("target/tools", "");
+        Path failure = write("target/unit-BTest", "");
+        run(1, "");
+        assertThat(run(1, "")).containsExactly("protos", "unit-BTest");
+        Files.delete(failure);
+        assertThat(run(0, "")).containsExactly("protos", "unit-BTest");
+        assertThat(run(0, "")).containsExactly("protos");
+    }
+
+    @Test
+    void aPassDoesNotCountIfItsInputsWereEditedMeanwhile() throws Exception {
+        write("target/tools", "");
+        Path edit = write("target/meanwhile", "echo edited >>src/test/java/p/BTest.java");
+        run(0, "");
+        Files.delete(edit);
+        write("src/test/java/p/BTest.java", "unit");
+
+        assertThat(run(0, "")).contains("unit-BTest").doesNotContain("unit-ATest");
+    }
+
+    @Test
+    void errorProneChecksOnlyTheChangedTestsWhileSignaturesStay() throws Exception {
+        script("src/main/incremental/build", "[ $1 != update ] || [ ! -f target/signature ] || exit 3");
+        run(0, "");
+        write("src/test/java/p/BTest.java", "unit\nchanged");
+        assertThat(run(0, "")).contains("checked p/BTest.java").doesNotContain("build");
+
+        write("src/test/java/p/BTest.java", "unit\nunused");
+        run(1, "");
+        assertThat(output()).contains("FAILED: findings of Error Prone;");
+
+        write("src/test/java/p/BTest.java", "unit");
+        run(0, "");
+        write("src/test/java/p/BTest.java", "unit\nanother signature");
+        write("target/signature", "");
+        assertThat(run(0, "")).contains("testCompile").noneMatch(call -> call.startsWith("checked"));
     }
 
     @Test
@@ -229,7 +338,7 @@ class TestRunnerTest {
         Files.delete(checkout.resolve("data/compat/check.sh"));
         run(0, "--suite compat");
         assertThat(output())
-                .endsWith("all passed; left out: suites 8, tests 2, other checks 2 (3 for lack of test data)\n");
+                .endsWith("all passed; left out: suites 9, tests 2, other checks 2 (3 for lack of test data)\n");
     }
 
     @Test
@@ -250,7 +359,8 @@ class TestRunnerTest {
 
     @Test
     void wrongArgumentsAreRefusedBeforeAnythingRuns() throws Exception {
-        for (String wrong : List.of("--shard", "--shard 2", "--shard 0/2", "--shard=3/2", "--resume -Dtest=ATest")) {
+        for (String wrong : List.of(
+                "--shard", "--shard 2", "--shard 0/2", "--shard=3/2", "--resume -Dtest=ATest", "--resume --again")) {
             assertThat(run(2, wrong)).isEmpty();
             assertThat(output()).startsWith("USAGE: ");
         }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A network whose database is lost goes on in a new one, also when the restore itself was killed (JRN-16). */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class CassandraRestoreTest {
     @TempDir

@@ -83,7 +83,7 @@ class ClusterTest {
     }
 
     @Test
-    @Tag("faults")
+    @Tag("cassandra")
     void aNodeKilledInTheMiddleOfARoundCostsNoAcknowledgedMessageAndNoRoundAndWorksAgainWhenItIsBack()
             throws Exception {
         run(folder, "kill", Moment.TRAINING);

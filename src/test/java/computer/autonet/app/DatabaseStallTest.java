@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** LEASE-09: a database that stands still for longer than any lease, under load, and then goes on, costs no node. */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class DatabaseStallTest {
     private static final long STALL_SECONDS = 15;

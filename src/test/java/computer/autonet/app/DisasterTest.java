@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** "Restore after a total loss" of docs/operate/backup.md, with three nodes and a database. */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class DisasterTest {
     /** They go on when the first node is up, and the others have yet to start, and to train again what they have lost. */

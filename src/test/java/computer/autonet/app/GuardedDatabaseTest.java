@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with a database that asks who calls, over TLS (NODE-08). */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class GuardedDatabaseTest {
     /** Whom Cassandra makes at its first start. */

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** WORK-15 with real nodes: SIGTERM in the middle of a round costs nobody's stake. */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class HonestStopTest {
     private static final PhaseTimes PHASES = PhaseTimes.each(120_000);

@@ -527,13 +527,15 @@ class LauncherTest {
     }
 
     private void checkOutTheTestScripts() throws IOException {
-        Files.createDirectories(checkout.resolve("src/test/java"));
+        Files.createFile(
+                Files.createDirectories(checkout.resolve("src/test/java")).resolve("SomeTest.java"));
         for (String name : List.of(
                 "src/test/test",
                 "src/test/progress",
                 "src/test/summary",
                 "src/test/fingerprints",
                 "src/test/selection",
+                "src/test/class-inputs.awk",
                 "src/test/check-protos")) {
             Files.copy(Path.of(name), checkout.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
         }
@@ -548,7 +550,7 @@ class LauncherTest {
                 <skipped type="%1$s"><![CDATA[%1$s: Assumption failed: left out: an assumption
                 <skipped type="%1$s"><![CDATA[%1$s: left out: an abort
                 """.formatted(TestAbortedException.class.getName()));
-        script("bin/mvn", "mkdir -p target/surefire-reports && cp TEST-Some.xml target/surefire-reports");
+        script("bin/mvn", "case $* in *reports/unit\\ *) cp TEST-Some.xml target/surefire-reports/unit ;; esac");
         script("bin/npm");
         script("src/test/lint/run", "echo 'left out: ruff'");
         script("bin/sleep", QUICK_SLEEP);

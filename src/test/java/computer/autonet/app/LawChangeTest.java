@@ -57,7 +57,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** LAW-03 to LAW-05: three nodes change their law while they train, and an outsider finds each decision made by the right one. */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class LawChangeTest {
     private static final long SECONDS = 120;

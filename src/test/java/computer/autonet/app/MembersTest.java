@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** NODE-13 to NODE-16: who is in a cluster, who cannot come in, who only passes calls on, and how one leaves. */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class MembersTest {
     private static final Pattern SERIES = Pattern.compile("\\b(?:autonet|jvm|process)_[a-z_]+");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A network goes on with another Cassandra, to which its keyspace was copied as docs/operate/backup.md says. */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class MovedDatabaseTest {
     private static final String KEYSPACE = "moved";

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** "Replace or remove nodes" of docs/operate/servers.md, with three nodes and a database. */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class NodeReplacementTest {
     private static final int NODES = ThreeNodes.NAMES.size();

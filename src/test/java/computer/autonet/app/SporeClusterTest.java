@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** "Automatic spores" of docs/operate/backup.md, with three nodes and a database. */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class SporeClusterTest {
     private static final long SECONDS = 120;

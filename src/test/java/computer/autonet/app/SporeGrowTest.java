@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An empty machine grows a network from one small file. */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class SporeGrowTest {
     private static final long LIMIT_SECONDS = 90;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A file that three nodes keep as shards outlives any of them. */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class SpreadBlobsTest {
     private static final long SECONDS = 60;

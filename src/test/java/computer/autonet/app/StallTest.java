@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The database or a node stands still for a while and goes on, with a project under way. What the database kept people from
  * costs nobody; a node that stood still cannot be told from a silent one, and its participants pay what silence costs.
  */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class StallTest {
     private static final PhaseTimes PHASES = PhaseTimes.each(40_000);

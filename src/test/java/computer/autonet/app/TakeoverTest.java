@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * to be killed is the oldest, which places the shards, and at rest; the next is one that only hosts them, just before a shard
  * moves from it to the node that has come back; and so on.
  */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class TakeoverTest {
     private static final Duration ANSWER_AGAIN = Duration.ofSeconds(Patience.seconds(20));

@@ -70,6 +70,7 @@ class OneLieTest {
     }
 
     @Tag("faults")
+    @Tag("computing")
     @Timeout(900)
     @ParameterizedTest
     @MethodSource("selectedStories")

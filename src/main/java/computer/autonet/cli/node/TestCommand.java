@@ -34,10 +34,13 @@ public final class TestCommand implements Callable<Integer> {
             names = "--suite",
             paramLabel = "NAME",
             description =
-                    "Run this suite: unit (the default), integration, compat, faults, kubernetes, contracts-long, models, windows or devices. Repeatable.")
+                    "Run this suite: unit (the default), integration, compat, faults, cassandra, kubernetes, contracts-long, models, windows or devices. Repeatable.")
     List<String> suites = new ArrayList<>();
 
-    @Option(names = "--resume", description = "Skip what passed in the last run with the same sources and arguments.")
+    @Option(names = "--again", description = "Also run what has passed with the same inputs before.")
+    boolean again;
+
+    @Option(names = "--resume", description = "Do not repeat a class that has passed but skipped some tests.")
     boolean resume;
 
     @Option(names = "--shard", paramLabel = "I/N", description = "Run only part I of N, such as 1/4.")
@@ -56,6 +59,9 @@ public final class TestCommand implements Callable<Integer> {
             arguments.add("--all");
         }
         suites.forEach(suite -> arguments.add("--suite=" + suite));
+        if (again) {
+            arguments.add("--again");
+        }
         if (resume) {
             arguments.add("--resume");
         }

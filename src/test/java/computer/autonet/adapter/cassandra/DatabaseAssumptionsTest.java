@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What nodes assume of Cassandra and its driver, against a real server. */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class DatabaseAssumptionsTest {
     @Test

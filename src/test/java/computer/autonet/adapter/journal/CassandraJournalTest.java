@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The behaviour of every journal, on a real Cassandra. */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class CassandraJournalTest extends JournalBehaviour {
     private static final String MESSAGES =

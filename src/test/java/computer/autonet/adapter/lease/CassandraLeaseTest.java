@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The behaviour of leases on a real Cassandra, and what its rows and transactions do. */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class CassandraLeaseTest extends LeaseBehaviour {
     private static final String KEYSPACE = "lease_behaviour";

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** LEASE-10, on a real Cassandra. */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class IdentityLeasesTest {
     private static final String KEYSPACE = "identity_leases";

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Training survives the loss of the owner's process and of a node. */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 @Timeout(1_200)
 class TrainFaultsTest {

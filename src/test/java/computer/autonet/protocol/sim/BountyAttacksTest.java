@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Measures the table of attacks in docs/spec/bounty.md, and runs bounties under faults. */
 @Tag("faults")
+@Tag("computing")
 class BountyAttacksTest {
     private static final int SEEDS = 10;
 

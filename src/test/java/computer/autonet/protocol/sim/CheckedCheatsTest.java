@@ -50,6 +50,7 @@ class CheckedCheatsTest {
     }
 
     @Tag("faults")
+    @Tag("computing")
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "HIDDEN_SEGMENT")
     void work30AForgerLosesMoneyAndPaysForTheRepeatedRound(ShardCheat cheat) {
@@ -89,6 +90,7 @@ class CheckedCheatsTest {
     }
 
     @Tag("faults")
+    @Tag("computing")
     @Test
     void work30AnOwnerOfHalfTheSolversSometimesGetsAForgerySettledButLosesMoney() {
         int projects = 12;
@@ -114,6 +116,7 @@ class CheckedCheatsTest {
     }
 
     @Tag("faults")
+    @Tag("computing")
     @Test
     void work30NoneOfAHundredSingleSegmentForgeriesSettles() {
         forgeAndConvict(100);

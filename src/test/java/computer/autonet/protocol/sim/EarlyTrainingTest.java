@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The real engines on virtual time, with 12 s of training and 6 s of validation per round. */
 @Tag("faults")
+@Tag("computing")
 class EarlyTrainingTest {
     private static final int SLOTS = 3;
     private static final long VALIDATION_MILLIS = 6_000;

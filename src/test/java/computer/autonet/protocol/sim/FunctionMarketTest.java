@@ -84,6 +84,7 @@ class FunctionMarketTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("faults")
+    @Tag("computing")
     void market18Market19APieceOfAnySizeLogsUnder4Kilobytes(boolean function, @TempDir Path folder) {
         var sim = function ? SimulatedMarket.ofFunction(1) : SimulatedMarket.withBlobs(1);
         sim.serve(CHEAP, PRICE, ECHO);
@@ -128,6 +129,7 @@ class FunctionMarketTest {
 
     @Test
     @Tag("faults")
+    @Tag("computing")
     void market19AnUnreadableInputIsDeclinedAndAnEarlierClientGetsNoBlob() {
         var sim = SimulatedMarket.ofFunction(1);
         InferenceProvider provider = sim.serve(CHEAP, PRICE, ECHO);
@@ -148,6 +150,7 @@ class FunctionMarketTest {
 
     @Test
     @Tag("faults")
+    @Tag("computing")
     void market19AKilledBuyerFindsItsAnswerByTheSaltHash() {
         var sim = SimulatedMarket.ofFunction(1);
         sim.serve(CHEAP, PRICE, ECHO, 10_000);
@@ -193,6 +196,7 @@ class FunctionMarketTest {
     @ParameterizedTest
     @CsvSource({"answer, 1, FALSE", "answer, 2, UNAVAILABLE", "input, 1, FALSE", "input, 2, UNDECIDED"})
     @Tag("faults")
+    @Tag("computing")
     void court12AnUploadBetweenTwoVotesCostsNoJurorItsBond(String late, int votesBefore, ChallengeOutcome ruling) {
         var sim = SimulatedMarket.ofFunction(1);
         sim.serve(CHEAP, PRICE, ECHO);
@@ -218,6 +222,7 @@ class FunctionMarketTest {
     @ParameterizedTest
     @CsvSource({"5, true, 0", "4, true, -5", "5, false, -5"})
     @Tag("faults")
+    @Tag("computing")
     void court12FromVersion5AJurorLosesItsBondForAWrongVoteButNotForAnUnreadableMarket(
             int version, boolean abstains, String profit) {
         var sim = new SimulatedMarket(new ChallengeCourt(1, World.Faults.NONE, version), World.Faults.NONE);
@@ -235,6 +240,7 @@ class FunctionMarketTest {
 
     @Test
     @Tag("faults")
+    @Tag("computing")
     void market20AnAnswerAboveTheLimitIsFalse() {
         var sim = SimulatedMarket.ofFunction(1);
         sim.serve(CHEAP, PRICE, ECHO).close();
@@ -254,6 +260,7 @@ class FunctionMarketTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("faults")
+    @Tag("computing")
     void market20ABuyerThatCallsAGoodAnswerUnreadableLosesTheFees(boolean hidesInput) {
         assertThat(new MarketCheating(1, MarketCheating.MAX_COST).callingUnreadable(1, hidesInput))
                 .isEqualTo(hidesInput ? -6 : -3);
@@ -261,6 +268,7 @@ class FunctionMarketTest {
 
     @Test
     @Tag("faults")
+    @Tag("computing")
     void market22FalsifyingAFewPiecesPaysOnlyAboveTheCostLimit() {
         assertThat(new MarketCheating(1, MarketCheating.MAX_COST).falsifying(Set.of(1, 2)))
                 .isNegative();
@@ -270,6 +278,7 @@ class FunctionMarketTest {
 
     @Test
     @Tag("faults")
+    @Tag("computing")
     void market21ABuyerSkipsSquattersAndASellerNoticesNewFunds() {
         var sim = SimulatedMarket.ofFunction(1);
         MarketTerms fair = sim.market.terms();
@@ -297,6 +306,7 @@ class FunctionMarketTest {
 
     @Test
     @Tag("faults")
+    @Tag("computing")
     void market20ABuyerWaitsForAnAnswerThatIsBrieflyMissing() {
         var sim = SimulatedMarket.ofFunction(1);
         sim.serve(CHEAP, PRICE, ECHO);

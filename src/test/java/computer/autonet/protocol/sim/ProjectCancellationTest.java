@@ -39,6 +39,7 @@ class ProjectCancellationTest {
     }
 
     @Tag("faults")
+    @Tag("computing")
     @ParameterizedTest
     @EnumSource
     void inEveryPhaseTheOpenRoundIsPaidAndTheRestReturns(EndingSimulation.Mode mode) {
@@ -47,6 +48,7 @@ class ProjectCancellationTest {
     }
 
     @Tag("faults")
+    @Tag("computing")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void underCrashesAndLostMessagesNoAttemptFollowsAndEveryLockEnds(long seed) {

@@ -119,6 +119,7 @@ class ReportSimulationTest {
     @ParameterizedTest
     @ValueSource(ints = {5, 15, 25, 35, 45})
     @Tag("faults")
+    @Tag("computing")
     void report06SoDoesABanUnderFaults(int entries) {
         bannedAfter(entries, World.Faults.MANY);
     }
@@ -126,6 +127,7 @@ class ReportSimulationTest {
     @ParameterizedTest
     @EnumSource
     @Tag("faults")
+    @Tag("computing")
     void report06SoDoesABanInEveryPhase(EndingSimulation.Mode mode) {
         EndingSimulation.inEveryPhase(mode, 1, scene -> {
             var guardian = new InstantReports(scene.world(), scene.project());
@@ -141,6 +143,7 @@ class ReportSimulationTest {
     @ParameterizedTest
     @EnumSource
     @Tag("faults")
+    @Tag("computing")
     void report05FalseReportsInEveryPhaseCostOnlyTheReporter(EndingSimulation.Mode mode) {
         List<ProcessId> trials = new ArrayList<>();
         EndingSimulation.Scene ended = EndingSimulation.undisturbedBy(
@@ -194,6 +197,7 @@ class ReportSimulationTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("faults")
+    @Tag("computing")
     void report06AForgerWhoHasTheProjectBannedIsStillConvicted(boolean solverData, @TempDir Path folder) {
         var challenges = new ChallengeCourt(workshop, World.Faults.NONE);
         workshop.solverData = solverData;

@@ -318,6 +318,7 @@ class RetentionTest {
     }
 
     @Tag("faults")
+    @Tag("computing")
     @Test
     void retain11AMemberErasesAConfidentialProjectThatStaysPausedAndWorksOnWhenItResumes(@TempDir Path folder) {
         workshop.members = workshop.workers;

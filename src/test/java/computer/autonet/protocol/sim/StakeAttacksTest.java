@@ -179,6 +179,7 @@ class StakeAttacksTest {
     }
 
     @Tag("faults")
+    @Tag("computing")
     @Test
     void join12CheatingInAFilledRosterEarnsLessThanHonesty() {
         assertNoCheatPays("a filled roster", (seed, conduct) -> {
@@ -195,6 +196,7 @@ class StakeAttacksTest {
     }
 
     @Tag("faults")
+    @Tag("computing")
     @Test
     void stake07CheatingAndMovingOnWithTheStakeEarnsLessThanHonesty() {
         assertNoCheatPays("reused stakes", (seed, conduct) -> {

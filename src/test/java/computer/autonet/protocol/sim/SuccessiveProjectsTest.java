@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Workers with half of the genesis funds of {@code network create}, under undivided lock times. */
 @Tag("faults")
+@Tag("computing")
 class SuccessiveProjectsTest {
     private static final int PROJECTS = 100;
 

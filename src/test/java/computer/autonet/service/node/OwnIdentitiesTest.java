@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** LEASE-10 with real nodes. */
-@Tag("faults")
+@Tag("cassandra")
 @Tag("alone")
 class OwnIdentitiesTest {
     private static final long START_SECONDS = 90;
