@@ -39,6 +39,7 @@ public final class CorpusChat {
 
     private final String place;
     private final boolean readsTools;
+    private final boolean prompt;
     private final ArrayNode messages = JSON.createArrayNode();
     private final ArrayNode tools = JSON.createArrayNode();
     private final List<Boolean> weighted = new ArrayList<>();
@@ -50,6 +51,12 @@ public final class CorpusChat {
 
     /** @param readsTools false for a reader before the fourth, which refuses tool calls and weights */
     CorpusChat(String place, boolean readsTools) {
+        this(place, readsTools, false);
+    }
+
+    /** A chat that is only a {@code prompt} may have any length, role and weight, and a number as its content. */
+    CorpusChat(String place, boolean readsTools, boolean prompt) {
+        this.prompt = prompt;
         this.place = place;
         this.readsTools = readsTools;
     }
@@ -67,6 +74,11 @@ public final class CorpusChat {
 
     public JsonNode tools() {
         return tools;
+    }
+
+    /** Whether it has more than its {@link #turns} show. */
+    public boolean usesTools() {
+        return calls > 0 || !tools.isEmpty();
     }
 
     public List<ChatTurn> turns() {
@@ -100,7 +112,7 @@ public final class CorpusChat {
     }
 
     void requireRoom(int more) {
-        if (size() + more > MAX_MESSAGES) {
+        if (!prompt && size() + more > MAX_MESSAGES) {
             throw DataLimits.exceeded(place + ": the chat", MAX_MESSAGES, "messages", "split it");
         }
     }
@@ -135,12 +147,14 @@ public final class CorpusChat {
         String contentField = given.has("content") ? "content" : "value";
         JsonNode content = given.path(contentField);
         List<String> known = new ArrayList<>(List.of(roleField(given), contentField, CALLS, "weight"));
-        require(ROLES.contains(role), "the role " + Cells.quote(role) + " is not one of " + Cells.list(ROLES));
+        require(
+                ROLES.contains(role) || (prompt && !role.isEmpty()),
+                "the role " + Cells.quote(role) + " is not one of " + Cells.list(ROLES));
         boolean contentIsCall = speaker(given).equals(FUNCTION_CALL);
         double weight = given.path("weight").asDouble(1);
         List<JsonNode> made = List.of();
         if (readsTools) {
-            require(weight == 0 || weight == 1, "the weight of a message is neither 0 nor 1");
+            require(prompt || weight == 0 || weight == 1, "the weight of a message is neither 0 nor 1");
             made = Stream.of(given.path(CALLS), contentIsCall ? content : given.path(FUNCTION_CALL))
                     .flatMap(field -> items(field).stream())
                     .toList();
@@ -167,13 +181,17 @@ public final class CorpusChat {
 
     private String text(JsonNode content, String role) {
         List<JsonNode> parts = content.isArray()
-                ? content.valueStream().map(part -> part.path("text")).toList()
+                ? content.valueStream()
+                        .map(part -> prompt && part.isTextual() ? part : part.path("text"))
+                        .toList()
                 : List.of(content);
         boolean textual = parts.stream().allMatch(JsonNode::isTextual);
         if (role.equals(TOOL) && !content.isMissingNode() && (!textual || parts.isEmpty())) {
             return content.toString();
         }
-        require(textual, "the content of a message is not text");
+        require(
+                textual || (prompt && (content.isNumber() || content.isBoolean())),
+                "the content of a message is not text");
         return parts.stream().map(JsonNode::asText).collect(Collectors.joining("\n"));
     }
 
@@ -256,7 +274,8 @@ public final class CorpusChat {
 
     private void require(boolean condition, String problem) {
         if (!condition) {
-            throw DataException.malformed(place + ": " + problem, CorpusRecord.REMEDY);
+            throw DataException.malformed(
+                    place + ": " + problem, prompt ? CorpusRecord.PROMPT_REMEDY : CorpusRecord.REMEDY);
         }
     }
 }

@@ -26,13 +26,22 @@ public final class CorpusRecord {
             "write one object per line, such as {\"messages\": [{\"role\": \"user\", \"content\": \"...\"}, {\"role\": \"assistant\", \"content\": \"...\"}]},"
                     + " {\"prompt\": \"...\", \"completion\": \"...\"} or {\"text\": \"...\"}; or name a field of text with --text";
 
+    static final String PROMPT_REMEDY =
+            "give a prompt such as {\"prompt\": \"...\"} or {\"messages\": [{\"role\": \"user\", \"content\": \"...\"}]}";
+
     private static final List<String> CHATS = List.of("messages", "conversations", "conversation");
-    private static final List<String> PROMPTS = List.of("instruction", "prompt", "question", "input");
+    public static final List<String> PROMPTS = List.of("instruction", "prompt", "question", "input");
     private static final List<String> REPLIES = List.of("output", "completion", "response", "answer");
     private static final String TEXT = "text";
 
     /** The names by which a record is recognized. */
     private static final List<String> FIELDS = Stream.of(CHATS, PROMPTS, REPLIES, List.of(TEXT))
+            .flatMap(List::stream)
+            .toList();
+
+    /** The fields that may be part of what a model is asked. */
+    private static final List<String> PROMPT_PARTS = Stream.of(
+                    CHATS, PROMPTS, List.of("context", "history", "system", "system_prompt", "tools", "functions"))
             .flatMap(List::stream)
             .toList();
 
@@ -49,6 +58,7 @@ public final class CorpusRecord {
     private final Map<String, String> spellings = new HashMap<>();
     private final Map<String, Boolean> fields = new LinkedHashMap<>();
     private final ReaderRevision revision;
+    private final boolean onlyPrompt;
     private final CorpusChat chat;
     private List<Alternative> alternatives = List.of();
     private ReplyRating rating = ReplyRating.NONE;
@@ -56,12 +66,13 @@ public final class CorpusRecord {
     private boolean pair;
     private boolean unreadPreference;
 
-    private CorpusRecord(JsonNode record, String file, long line, ReaderRevision revision) {
+    private CorpusRecord(JsonNode record, String file, long line, ReaderRevision revision, boolean onlyPrompt) {
+        this.onlyPrompt = onlyPrompt;
         this.record = record;
         this.place = file + ", line " + line;
         this.line = line;
         this.revision = revision;
-        this.chat = new CorpusChat(place, readsFeedback(revision));
+        this.chat = new CorpusChat(place, readsFeedback(revision), onlyPrompt);
         for (var field : record.properties()) {
             spellings.putIfAbsent(Cells.columnKey(field.getKey()), field.getKey());
             if (!field.getValue().isNull()) {
@@ -76,7 +87,7 @@ public final class CorpusRecord {
      * @param prefersPairs whether a preference pair takes precedence over a chat, reply or text beside it
      */
     static CorpusRecord of(JsonNode record, DataFile file, long line, boolean prefersPairs) {
-        var parsed = new CorpusRecord(record, file.name(), line, file.options().revision());
+        var parsed = new CorpusRecord(record, file.name(), line, file.options().revision(), false);
         parsed.parse(file.options().legacy(), prefersPairs);
         return parsed;
     }
@@ -86,10 +97,78 @@ public final class CorpusRecord {
         ObjectNode record = JsonNodeFactory.instance.objectNode();
         IntStream.range(0, table.columns().size())
                 .forEach(i -> record.put(table.columns().get(i), row.cell(i)));
-        var parsed = new CorpusRecord(record, table.name(), row.line(), ReaderRevision.THIRD);
+        var parsed = new CorpusRecord(record, table.name(), row.line(), ReaderRevision.THIRD, false);
         parsed.fields.put(table.columns().get(column), true);
         parsed.text = row.cell(column);
         return parsed;
+    }
+
+    /**
+     * Reads what a model is asked, as training does: into {@link #fullChat}, or else into {@link #text}. A final reply is left out.
+     *
+     * @param field holds the prompt of a record without a chat
+     * @param asChat whether such a prompt becomes a user's message
+     */
+    public static CorpusRecord prompt(
+            JsonNode record, TableFile table, long line, Optional<String> field, boolean asChat) {
+        var parsed = new CorpusRecord(record, table.name(), line, table.revision(), true);
+        parsed.parsePrompt(field.map(Cells::columnKey), asChat);
+        return parsed;
+    }
+
+    /** Whether a flattened key belongs to a list of messages. */
+    public static boolean isPartOfChat(String key) {
+        return Stream.concat(CHATS.stream(), Stream.of("prompt", "input.messages"))
+                .anyMatch(list -> key.startsWith(list + ".0."));
+    }
+
+    private void parsePrompt(Optional<String> field, boolean asChat) {
+        // A column with one of these names is the prompt unless the record has "messages".
+        boolean usual =
+                field.filter(key -> key.equals("prompt") || key.equals(TEXT)).isPresent();
+        Optional<String> list = Stream.concat((usual ? CHATS.subList(0, 1) : CHATS).stream(), Stream.of("prompt"))
+                .filter(key -> get(key).path(0).isObject())
+                .findFirst();
+        if (list.isPresent()) {
+            addMessages(chat, list.get(), withoutReply(read(list.get())));
+        } else if (!usual && get("input").has("messages")) {
+            addPrompt(chat, Optional.empty());
+        } else {
+            (usual ? field : first(PROMPTS).or(() -> field)).ifPresent(key -> addText(key, asChat));
+        }
+        if (chat.size() > 0) {
+            addSystemAndTools(chat);
+        }
+    }
+
+    private static JsonNode withoutReply(JsonNode messages) {
+        int last = messages.size() - 1;
+        boolean answered = last > 0 && CorpusChat.role(messages.get(last)).equals(CorpusChat.ASSISTANT);
+        return answered
+                ? JsonNodeFactory.instance
+                        .arrayNode()
+                        .addAll(messages.valueStream().limit(last).toList())
+                : messages;
+    }
+
+    private void addText(String key, boolean asChat) {
+        String question = PROMPTS.contains(key) ? question(key) : "";
+        if (asChat && !question.isEmpty()) {
+            addQuestion(chat, question);
+        } else {
+            text = question.isEmpty() ? string(key) : question;
+        }
+    }
+
+    /** Those of {@link #fields} that have a value and may be part of a prompt. */
+    public Map<String, Boolean> promptFields() {
+        Map<String, Boolean> parts = new LinkedHashMap<>(fields);
+        parts.keySet()
+                .removeIf(name -> record.has(name)
+                        && (!PROMPT_PARTS.contains(Cells.columnKey(name))
+                                || (record.get(name).isEmpty()
+                                        && record.get(name).asText().isBlank())));
+        return parts;
     }
 
     /** Whether this reader knows tools, ratings and preferences. */
@@ -355,6 +434,7 @@ public final class CorpusRecord {
     private String question(String prompt) {
         return Stream.of(prompt, "input", "context")
                 .distinct()
+                .filter(key -> !onlyPrompt || key.equals(prompt) || !get(key).isContainerNode())
                 .map(this::string)
                 .filter(part -> !part.isBlank())
                 .collect(Collectors.joining("\n\n"));
@@ -411,7 +491,7 @@ public final class CorpusRecord {
 
     private void require(boolean condition, String problem) {
         if (!condition) {
-            throw DataException.malformed(place + ": " + problem, REMEDY);
+            throw DataException.malformed(place + ": " + problem, onlyPrompt ? PROMPT_REMEDY : REMEDY);
         }
     }
 }

@@ -10,13 +10,13 @@ import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.NoteTally;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A table of JSON objects, one per line or in one array. An absent key is a missing value. Nested values become columns
@@ -43,7 +43,9 @@ final class JsonTable extends TableFile {
     JsonTable(DataFile file, Set<String> expected) throws IOException {
         super(file);
         columns = new FieldColumns(file.name());
-        lineByLine = (isRowByRow() || file.notes() instanceof BadRows) && hasObjectPerLine(sample(file));
+        lineByLine = isRowByRow()
+                ? hasObjectPerLine(sample(file).lines())
+                : file.notes() instanceof BadRows && hasObjectPerLine(TextLines.first(file, 2).stream());
         try (TableText text = TableText.open(file);
                 JsonParser json = JSON.createParser(text)) {
             rowsKey = lineByLine ? Optional.empty() : JsonEnvelope.rowsKey(file, text, json, expected);
@@ -59,9 +61,8 @@ final class JsonTable extends TableFile {
     }
 
     /** Either of the first two lines may be the invalid one. */
-    private static boolean hasObjectPerLine(String sample) {
-        List<String> lines = sample.lines()
-                .map(String::strip)
+    private static boolean hasObjectPerLine(Stream<String> first) {
+        List<String> lines = first.map(String::strip)
                 .filter(line -> !line.isEmpty())
                 .limit(2)
                 .toList();
@@ -105,31 +106,26 @@ final class JsonTable extends TableFile {
         }
     }
 
-    private void readLines(Consumer<TableRow> rows) throws IOException {
+    private void readLines(Consumer<TableRow> rows) {
         var findings = new NoteTally();
-        try (TableText text = TableText.open(file);
-                var lines = new BufferedReader(text)) {
-            long number = 1;
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                Optional<TableRow> row = parseLine(line, number);
-                row.ifPresent(rows);
-                if (row.isEmpty() && !line.isBlank() && !isRowByRow()) {
-                    BadRows.reject(
-                            file.notes(),
-                            Long.toString(number),
-                            List.of(),
-                            DataException.malformed(locate(number) + ": not one JSON object", REMEDY));
-                } else if (row.isEmpty() && !line.isBlank()) {
-                    skip(SkippedRows.Cause.UNUSABLE, number);
-                    findings.add("lines that are not one JSON object are left out", "line " + number);
-                }
-                text.startRow(++number);
+        TextLines.forEachAllowed(file, (line, number) -> {
+            Optional<TableRow> row = parseLine(line, number);
+            row.ifPresent(rows);
+            if (row.isEmpty() && !isRowByRow()) {
+                BadRows.reject(
+                        file.notes(),
+                        Long.toString(number),
+                        List.of(),
+                        DataException.malformed(locate(number) + ": not one JSON object", REMEDY));
+            } else if (row.isEmpty()) {
+                skip(SkippedRows.Cause.UNUSABLE, number);
+                findings.add("lines that are not one JSON object are left out", "line " + number);
             }
-        }
+        });
         findings.forEach(finding -> file.warn(name() + ": " + finding));
     }
 
-    private Optional<TableRow> parseLine(String line, long number) throws IOException {
+    private Optional<TableRow> parseLine(String line, long number) {
         try (JsonParser json = JSON.createParser(line)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 return Optional.empty();
@@ -138,12 +134,20 @@ final class JsonTable extends TableFile {
             return json.nextToken() == null ? Optional.of(row) : Optional.empty();
         } catch (JsonProcessingException invalid) {
             return Optional.empty();
+        } catch (IOException e) {
+            throw DataException.unreadable(name(), e);
         }
     }
 
     private TableRow row(JsonParser json, long line) throws IOException {
         RowBuilder cells = new RowBuilder();
-        flatten(json, "", cells);
+        if (keepsNesting) {
+            var values = new NestedValues(json);
+            flatten(values, "", cells);
+            nested = values.tree();
+        } else {
+            flatten(json, "", cells);
+        }
         if (!discovered && isRowByRow()) {
             columns.count(cells);
         }

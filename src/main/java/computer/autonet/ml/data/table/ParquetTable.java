@@ -92,6 +92,7 @@ final class ParquetTable extends TableFile {
     }
 
     private TableRow toRow(JsonNode record, long line) {
+        nested = record;
         var cells = new RowBuilder();
         flatten(record, "", cells);
         if (!discovered && isRowByRow()) {

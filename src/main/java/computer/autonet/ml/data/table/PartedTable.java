@@ -102,7 +102,9 @@ final class PartedTable extends TableFile {
             TableFile table = open(part, expected);
             int[] targets = table.columns().stream().mapToInt(columns::index).toArray();
             Map<String, String> partition = PartFiles.partition(file, part);
+            table.keepsNesting = keepsNesting;
             table.read(row -> {
+                nested = table.nested;
                 var cells = new RowBuilder();
                 partition.forEach((name, value) -> cells.set(columns.index(name), CellType.UNTYPED, value));
                 for (int i = 0; i < targets.length; i++) {

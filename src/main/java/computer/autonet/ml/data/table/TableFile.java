@@ -2,6 +2,7 @@ package computer.autonet.ml.data.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;
@@ -38,6 +39,12 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
     private Predicate<TableRow> weightless = row -> false;
     private Predicate<TableRow> unusable = row -> false;
     private long knownRows = ProgressMeter.UNKNOWN;
+
+    /** Whether a format with lists and objects sets {@link #nested}. */
+    boolean keepsNesting;
+
+    /** The record of the row that is being streamed. */
+    JsonNode nested = MissingNode.getInstance();
 
     TableFile(DataFile file) {
         this.file = file;
@@ -187,6 +194,27 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
             }
             records.accept(record, row.line());
         });
+    }
+
+    /** Makes {@link #record} complete in later passes. */
+    public final void keepNesting() {
+        keepsNesting = true;
+    }
+
+    /** The row that is being streamed as an object: its cells as the file spells them, and its lists and objects whole. */
+    public final ObjectNode record(TableRow row) {
+        ObjectNode record = JsonNodeFactory.instance.objectNode();
+        for (int i = 0; i < columns().size(); i++) {
+            if (row.type(i) != CellType.NULL) {
+                record.put(columns().get(i), row.originals().get(i));
+            }
+        }
+        nested.forEachEntry((name, value) -> {
+            if (value.isContainerNode()) {
+                record.set(name, value);
+            }
+        });
+        return record;
     }
 
     /** Later passes skip the data rows at these positions, from 0. */

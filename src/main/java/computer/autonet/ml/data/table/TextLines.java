@@ -1,52 +1,107 @@
 package computer.autonet.ml.data.table;
 
+import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
-import java.io.BufferedReader;
+import computer.autonet.ml.data.DataLimits;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 
-/** Reads a text file by lines, in any encoding and compression that a table can have. */
+/** Reads a text file by lines, in any encoding and compression that a table can have. Blank lines are left out. */
 public final class TextLines {
+    private static final int BUFFER_CHARS = 1 << 13;
+
+    /** Receives the lines in order. */
+    @FunctionalInterface
+    public interface Visitor {
+        /** Unless the line is {@code whole}, the text is only its start. */
+        void line(String text, long number, boolean whole);
+    }
+
     private TextLines() {}
 
-    /** The first lines that are not blank; none if the file is not text. */
+    /** The first lines, each cut to the length of a row; none if the file is not text. */
     public static List<String> first(DataFile file, int count) {
-        try {
-            return file.isText()
-                    ? TableFile.sample(file)
-                            .lines()
-                            .filter(line -> !line.isBlank())
-                            .limit(count)
-                            .toList()
-                    : List.of();
-        } catch (IOException e) {
-            throw DataException.unreadable(file.name(), e);
+        List<String> lines = new ArrayList<>();
+        if (file.isText()) {
+            read(file, DataLimits.MAX_ROW_CHARS, (text, number, whole) -> lines.add(text), () -> lines.size() == count);
+        }
+        return lines;
+    }
+
+    /** Streams the lines with their numbers. There is at least one. A line that is longer than a row may be is a bad row. */
+    public static void forEach(DataFile file, ObjLongConsumer<String> lines) {
+        BadRows.report(file.notes(), () -> {}, cells -> Map.of());
+        forEachAllowed(file, lines);
+    }
+
+    /** The same for a reader that makes several passes, and says itself which one is the last. */
+    static void forEachAllowed(DataFile file, ObjLongConsumer<String> lines) {
+        forEach(file, DataLimits.MAX_ROW_CHARS, (text, number, whole) -> {
+            if (whole) {
+                lines.accept(text, number);
+            } else {
+                BadRows.reject(
+                        file.notes(),
+                        Long.toString(number),
+                        List.of(),
+                        DataLimits.exceeded(
+                                file.name() + ", line " + number + ": the row",
+                                DataLimits.MAX_ROW_CHARS,
+                                "characters",
+                                "shorten the row"));
+            }
+        });
+    }
+
+    /** The same with another limit, for a caller that deals with longer lines. */
+    public static void forEach(DataFile file, int maxChars, Visitor visitor) {
+        if (!read(file, maxChars, visitor, () -> false)) {
+            throw new DataException(
+                    DataException.Reason.DATASET_TOO_SMALL, file.name() + " is empty", "give at least one line");
         }
     }
 
-    /** Streams the lines that are not blank, with their numbers. There is at least one. */
-    public static void forEach(DataFile file, ObjLongConsumer<String> lines) {
+    /** Returns whether there was a line. A long one is reported at the limit, before its rest is skipped. */
+    private static boolean read(DataFile file, int maxChars, Visitor visitor, BooleanSupplier enough) {
         boolean found = false;
-        try (TableText text = TableText.open(file);
-                var reader = new BufferedReader(text)) {
+        try (TableText text = TableText.open(file)) {
+            var line = new StringBuilder();
+            char[] buffer = new char[BUFFER_CHARS];
             long number = 1;
-            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+            boolean skipping = false;
+            for (int count = 0; count >= 0 && !enough.getAsBoolean(); ) {
                 Cancellation.check();
-                if (!line.isBlank()) {
-                    found = true;
-                    lines.accept(line, number);
+                text.startRow(number);
+                count = text.read(buffer);
+                // The end of the file ends its last line.
+                String chunk = count < 0 ? "\n" : new String(buffer, 0, count);
+                for (int from = 0; from < chunk.length() && !enough.getAsBoolean(); ) {
+                    int end = chunk.indexOf('\n', from);
+                    int to = end < 0 ? chunk.length() : end;
+                    line.append(chunk, from, skipping ? from : to);
+                    boolean whole = line.length() <= maxChars;
+                    if (!whole || end >= 0) {
+                        String content = line.toString();
+                        line.setLength(0);
+                        if (!whole || !content.isBlank()) {
+                            found = true;
+                            visitor.line(content, number, whole);
+                        }
+                        skipping = end < 0;
+                        number += end < 0 ? 0 : 1;
+                    }
+                    from = to + 1;
                 }
-                text.startRow(++number);
             }
         } catch (IOException e) {
             throw DataException.unreadable(file.name(), e);
         }
-        if (!found) {
-            throw new DataException(
-                    DataException.Reason.DATASET_TOO_SMALL, file.name() + " is empty", "give at least one line");
-        }
+        return found;
     }
 }
