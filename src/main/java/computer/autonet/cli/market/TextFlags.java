@@ -2,12 +2,17 @@ package computer.autonet.cli.market;
 
 import computer.autonet.api.PredictOptions;
 import computer.autonet.cli.project.PredictionOptions;
+import computer.autonet.ml.inference.GenerationJson;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.service.batch.FileRequest;
 import computer.autonet.service.batch.PromptSettings;
 import computer.autonet.service.serve.PredictionOutput;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.TextFile;
 import computer.autonet.terminal.Topic;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +31,32 @@ public final class TextFlags {
     String system;
 
     @Option(
+            names = "--template",
+            paramLabel = "TEXT",
+            description = "Make each row's prompt from this text, in which {NAME} stands for a column.")
+    @Nullable
+    String template;
+
+    @Option(names = "--template-file", paramLabel = "FILE", description = "Read --template from this file.")
+    @Nullable
+    Path templateFile;
+
+    @Option(
+            names = "--choices",
+            paramLabel = "LIST",
+            description =
+                    "Allow only these answers, with commas between them. If it is repeated, each value is one answer.")
+    List<String> choices = new ArrayList<>();
+
+    @Option(
+            names = "--schema",
+            paramLabel = "FILE",
+            description =
+                    "Allow only JSON of this schema, and write its fields as columns. It also takes the schema itself.")
+    @Nullable
+    String schema;
+
+    @Option(
             names = "--max-tokens",
             paramLabel = "N",
             description = "The most tokens to generate (default: ${DEFAULT-VALUE}).")
@@ -34,8 +65,10 @@ public final class TextFlags {
     @Option(
             names = "--temperature",
             paramLabel = "T",
-            description = "From 0, always the most probable token, to 2 (default: ${DEFAULT-VALUE}).")
-    double temperature = 0.7;
+            description =
+                    "From 0, always the most probable token, to 2 (default: 0.7, or 0 with --choices or --schema).")
+    @Nullable
+    Double temperature;
 
     @Option(
             names = "--top-p",
@@ -74,12 +107,17 @@ public final class TextFlags {
         return embed;
     }
 
+    /** Whether a flag is given that only a language model's run over a file has. */
+    public boolean fillsColumns() {
+        return template != null || templateFile != null || !choices.isEmpty() || schema != null;
+    }
+
     public PredictOptions options() {
         PredictOptions options = PredictOptions.defaults()
                 .quantize(quantization.name())
                 .chat(chat)
                 .maxTokens(maxTokens)
-                .temperature(temperature)
+                .temperature(temperature())
                 .topP(topP)
                 .seed(seed)
                 .stop(stop.toArray(String[]::new));
@@ -97,10 +135,54 @@ public final class TextFlags {
                 options.file(input),
                 new PredictionOutput(output.out(), output.probabilities(), json, keepGoing),
                 embed,
-                new PromptSettings(
-                        chat,
-                        Optional.ofNullable(system),
-                        new GenerationSettings(maxTokens, temperature, topP, seed, stop, 0)),
+                prompts(),
                 builtIn);
+    }
+
+    private double temperature() {
+        return temperature == null
+                ? PromptSettings.defaultTemperature(!choices.isEmpty() || schema != null)
+                : temperature;
+    }
+
+    private PromptSettings prompts() {
+        if (template != null && templateFile != null) {
+            throw CliException.users(
+                    "OPTIONS_INVALID", "--template and --template-file exclude each other", "leave out one");
+        }
+        return new PromptSettings(
+                chat,
+                Optional.ofNullable(system),
+                new GenerationSettings(maxTokens, temperature(), topP, seed, stop, 0),
+                Optional.ofNullable(templateFile).map(TextFlags::readTemplate).or(() -> Optional.ofNullable(template)),
+                choices.size() == 1 ? List.of(choices.get(0).split(",", -1)) : choices,
+                Optional.ofNullable(schema).map(TextFlags::readSchema));
+    }
+
+    /** Neither an editor's line ends nor its final one belong to the prompt. */
+    private static String readTemplate(Path file) {
+        try {
+            return TextFile.read(file, GenerationJson.MAX_BYTES, "a template")
+                    .replaceAll("\r\n?", "\n")
+                    .replaceFirst("\n\\z", "");
+        } catch (IOException e) {
+            throw CliException.io("FILE_UNREADABLE", file, e);
+        }
+    }
+
+    private static String readSchema(String textOrFile) {
+        if (textOrFile.strip().startsWith("{")) {
+            return textOrFile;
+        }
+        Path file = PathNames.existing(textOrFile)
+                .orElseThrow(() -> CliException.users(
+                        "FILE_UNREADABLE",
+                        "there is no file " + textOrFile,
+                        "give --schema a JSON schema or its file"));
+        try {
+            return TextFile.readJson(file, GenerationJson.MAX_BYTES, "a schema");
+        } catch (IOException e) {
+            throw CliException.io("FILE_UNREADABLE", file, e);
+        }
     }
 }

@@ -46,7 +46,8 @@ final class PromptFlags {
     void check(CommandSpec command, boolean hasInput) {
         var given = new GivenFlags(command).onlyWith("--chat", "--system");
         if (!hasInput) {
-            given.onlyWith("INPUT", "--embed", "--keep-going");
+            given.onlyWith(
+                    "INPUT", "--embed", "--keep-going", "--template", "--template-file", "--choices", "--schema");
         }
         if (prompt == null && !hasInput) {
             throw new ParameterException(command.commandLine(), "give INPUT, or --prompt for a language model");
@@ -67,7 +68,7 @@ final class PromptFlags {
 
     /** Whether a file needs {@link #runFile}, as far as that is known without loading the model. */
     boolean runsInPieces(Path model) {
-        return keepGoing || settings.embeds() || JobModel.namesBase(model);
+        return keepGoing || settings.embeds() || settings.fillsColumns() || JobModel.namesBase(model);
     }
 
     /** For a model that does not generate. */

@@ -208,10 +208,15 @@ public abstract sealed class GrammarRule {
 
     /** The grammar of this rule's texts, in which these special tokens count as their spelling. */
     public OutputGrammar toGrammar(List<String> specialTokens) {
+        return toGrammar(specialTokens, false);
+    }
+
+    /** The automata of a {@code bounded} grammar limit their work. */
+    OutputGrammar toGrammar(List<String> specialTokens, boolean bounded) {
         return new OutputGrammar() {
             @Override
             public Automaton newAutomaton() {
-                return new RuleAutomaton(GrammarRule.this);
+                return new RuleAutomaton(GrammarRule.this, bounded);
             }
 
             @Override

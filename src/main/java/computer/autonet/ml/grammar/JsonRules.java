@@ -7,6 +7,11 @@ import static computer.autonet.ml.grammar.GrammarRule.oneOf;
 import static computer.autonet.ml.grammar.GrammarRule.range;
 import static computer.autonet.ml.grammar.GrammarRule.sequence;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.stream.Stream;
 
 /** The rules of JSON (RFC 8259) on one line, with a space after each colon and comma. Fixed spacing cannot run on for ever. */
@@ -25,7 +30,21 @@ public final class JsonRules {
     static final GrammarRule ANY_VALUE = anyValue();
     public static final GrammarRule ANY_OBJECT = map(ANY_VALUE);
 
+    /** Jackson's own number writer is used because {@code Double.toString} differs between JDK 17 and later ones. */
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
+            .build();
+
     private JsonRules() {}
+
+    /** The text of a value, without spaces and the same on every machine. */
+    static String spell(JsonNode value) {
+        try {
+            return JSON.writeValueAsString(value);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("a tree has a JSON form", e);
+        }
+    }
 
     /** Any value of a JSON type, or of all types if it is none of them. */
     static GrammarRule anyOfType(String type) {

@@ -83,7 +83,7 @@ final class NumberRules {
     private static Stream<BigDecimal> bound(JsonNode schema, String name) {
         return Stream.ofNullable(schema.get(name))
                 .map(value -> Math.abs(value.asDouble()) < MAX_BOUND.doubleValue()
-                        ? value.decimalValue()
+                        ? value.isDouble() ? new BigDecimal(JsonRules.spell(value)) : value.decimalValue()
                         : value.asDouble() < 0 ? MAX_BOUND.negate() : MAX_BOUND);
     }
 

@@ -96,6 +96,10 @@ final class PatternCompiler {
         }
     }
 
+    long steps() {
+        return steps;
+    }
+
     private void spend(int more) {
         steps += more;
         if (steps > MAX_STEPS) {

@@ -153,7 +153,10 @@ final class PatternParser {
             case 'S' -> SPACE.complement();
             case 't', 'n', 'v', 'f', 'r' -> single('\t' + "tnvfr".indexOf(letter));
             default -> {
-                require(!Character.isLetterOrDigit(letter), "the unsupported escape \\" + Character.toString(letter));
+                // Which other characters are letters depends on the JDK.
+                require(
+                        letter >= 0x80 || !Character.isLetterOrDigit(letter),
+                        "the unsupported escape \\" + Character.toString(letter));
                 yield single(letter);
             }
         };

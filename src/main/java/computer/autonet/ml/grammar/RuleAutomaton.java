@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The deterministic automaton of a rule, built as its states are reached. A state is the set of the ways in which the text
  * can go on: its partial derivatives (Antimirov, 1996).
+ *
+ * <p>A bounded automaton counts its steps and its weight, which depend only on the calls so far. They decide a sold answer
+ * (LLAMA-21), so neither the limits nor the way of counting may change.
  */
 final class RuleAutomaton implements OutputGrammar.Automaton {
     private static final int BYTE_VALUES = 256;
@@ -31,6 +34,15 @@ final class RuleAutomaton implements OutputGrammar.Automaton {
 
     /** Bounds the memory of counted repetitions, which reach new states for ever, to about 16 MB. */
     private static final int MAX_WEIGHT = 250_000;
+
+    /** The same for a bounded automaton, of which a batch has many. */
+    private static final int MAX_BOUNDED_WEIGHT = 100_000;
+
+    /** What a bounded automaton may hold while it finds the tokens of one position. */
+    private static final int MAX_PEAK_WEIGHT = 500_000;
+
+    private static final int FIRST_STEPS = 10_000_000;
+    private static final int STEPS_PER_TOKEN = 500_000;
 
     /** A state's transitions take as much memory as this many continuations. */
     private static final int STATE_WEIGHT = 16;
@@ -87,7 +99,17 @@ final class RuleAutomaton implements OutputGrammar.Automaton {
 
     private int weight;
 
+    private final boolean bounded;
+
+    /** A step reads a byte with one continuation, or unfolds one. */
+    private long stepsLeft = FIRST_STEPS;
+
     RuleAutomaton(GrammarRule rule) {
+        this(rule, false);
+    }
+
+    RuleAutomaton(GrammarRule rule, boolean bounded) {
+        this.bounded = bounded;
         idOf(expand(new ArrayDeque<>(List.of(END.after(rule)))));
     }
 
@@ -95,6 +117,7 @@ final class RuleAutomaton implements OutputGrammar.Automaton {
     public int next(int state, int unsignedByte) {
         int[] row = transitions[state - firstId];
         if (row[unsignedByte] == UNKNOWN) {
+            spend(continuations(state).size(), 0);
             Deque<Continuation> reached = new ArrayDeque<>();
             continuations(state).forEach(each -> read(each, unsignedByte, reached));
             int next = reached.isEmpty() ? REJECTED : idOf(expand(reached));
@@ -120,7 +143,8 @@ final class RuleAutomaton implements OutputGrammar.Automaton {
 
     @Override
     public int retain(int state) {
-        if (weight < MAX_WEIGHT) {
+        stepsLeft += STEPS_PER_TOKEN;
+        if (weight < (bounded ? MAX_BOUNDED_WEIGHT : MAX_WEIGHT)) {
             return state;
         }
         Set<Continuation> kept = continuations(state);
@@ -130,6 +154,13 @@ final class RuleAutomaton implements OutputGrammar.Automaton {
         transitions = new int[1][];
         weight = 0;
         return idOf(kept);
+    }
+
+    private void spend(int steps, int moreWeight) {
+        stepsLeft -= steps;
+        if (bounded && (stepsLeft < 0 || weight + moreWeight > MAX_PEAK_WEIGHT)) {
+            throw new OutputGrammar.LimitException();
+        }
     }
 
     private Set<Continuation> continuations(int state) {
@@ -191,12 +222,14 @@ final class RuleAutomaton implements OutputGrammar.Automaton {
     }
 
     /** Unfolds continuations until each is the end, or begins with a rule that reads a byte. */
-    private static Set<Continuation> expand(Deque<Continuation> open) {
+    private Set<Continuation> expand(Deque<Continuation> open) {
         Set<Continuation> seen = new HashSet<>();
         Set<Continuation> state = new HashSet<>();
         while (!open.isEmpty()) {
             Continuation each = open.remove();
-            if (!seen.add(each)) {
+            boolean unseen = seen.add(each);
+            spend(1, seen.size());
+            if (!unseen) {
                 continue;
             }
             if (each.rule instanceof Sequence sequence && !each.equals(END)) {

@@ -35,6 +35,8 @@ public final class SchemaCompiler {
     /** The rule of a numeric bound has a choice for each digit. */
     private static final int PARTS_PER_BOUND = 10;
 
+    private static final int STEPS_PER_PART = 64;
+
     static final int MAX_CHARACTERS = 1_000_000;
     static final int MAX_DEPTH = 64;
 
@@ -117,6 +119,11 @@ public final class SchemaCompiler {
      */
     public static SchemaCompiler lenient() {
         return new SchemaCompiler(true);
+    }
+
+    /** The work so far, in steps of a pattern's compilation. The memory of the rules is roughly proportional to it. */
+    long size() {
+        return (long) STEPS_PER_PART * parts + characters + patterns.steps();
     }
 
     /** The rule of a response's schema. An object of only enums and booleans always has all of its properties. */
@@ -347,7 +354,7 @@ public final class SchemaCompiler {
     private GrammarRule values(Place at, String keyword, List<JsonNode> values) {
         List<GrammarRule> texts = new ArrayList<>();
         for (JsonNode value : values) {
-            String text = value.toString();
+            String text = JsonRules.spell(value);
             spend(at, keyword, 0, text.length());
             texts.add(literal(text));
         }

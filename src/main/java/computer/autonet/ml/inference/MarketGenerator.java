@@ -4,37 +4,66 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Bytes;
-import computer.autonet.port.language.ChatTurn;
+import computer.autonet.ml.grammar.ReplyGrammar;
+import computer.autonet.ml.inference.GenerationJson.Call;
+import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.language.GeneratedText;
 import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.GenerationException;
-import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.Pieces;
+import computer.autonet.port.training.BlobOrigin;
+import computer.autonet.port.training.SavedModel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /** Answers requests for text. A unit is one token of the prompt or the completion. */
-record MarketGenerator(TextGenerator generator) implements MarketModel {
-    private static final int DEFAULT_MAX_TOKENS = 128;
-    private static final int MAX_ROW_BYTES = 1 << 20;
+public final class MarketGenerator implements MarketModel {
     private static final int BYTES_PER_TOKEN = 16;
+
+    /** Bounds the memory of a piece's grammars. Rows beyond this {@link ReplyGrammar#size} wait until the earlier ones have ended. */
+    private static final long MAX_COMPILED_SIZE = 2_000_000;
 
     /** Errors that lie in a row. Any other is a limit of this machine or release, and declines the whole piece. */
     private static final Set<String> ROW_FAULTS =
             Set.of("INPUT_INVALID", "PROMPT_INVALID", "SETTINGS_INVALID", "CONTEXT_EXCEEDED");
 
-    private record Call(TextGenerator.Prompt prompt, boolean listsTokens) {}
+    private final TextGenerator generator;
+
+    /** Whether it answers the requests of LLAMA-21. */
+    private final boolean extended;
+
+    MarketGenerator(TextGenerator generator) {
+        this(generator, false);
+    }
+
+    private MarketGenerator(TextGenerator generator, boolean extended) {
+        this.generator = generator;
+        this.extended = extended;
+    }
+
+    static MarketModel open(SavedModel model, int threads, BlobOrigin origin) {
+        var plain = new SavedModel(
+                GenerationJson.plain(model.manifest()), model.frozen(), model.preprocessing(), model.parameters());
+        return new MarketGenerator(
+                LanguageModels.open(plain, threads, origin), GenerationJson.isExtended(model.manifest()));
+    }
+
+    /** Takes over an open language model, and answers as its {@link GenerationJson#extended} function does. */
+    public static MarketModel extended(MarketModel model) {
+        return new MarketGenerator(((MarketGenerator) model).generator, true);
+    }
 
     @Override
     public boolean batches() {
@@ -43,7 +72,7 @@ record MarketGenerator(TextGenerator generator) implements MarketModel {
 
     @Override
     public MarketModel forBuyer(String buyer) {
-        return new MarketGenerator(generator.withPrefixCache(buyer));
+        return new MarketGenerator(generator.withPrefixCache(buyer), extended);
     }
 
     @Override
@@ -52,9 +81,11 @@ record MarketGenerator(TextGenerator generator) implements MarketModel {
             if (Pieces.isPiece(request)) {
                 return answerPiece(Pieces.rows(request, Pieces.MAX_PROMPTS), maxUnits, cancelled);
             }
-            Call call = parse(request);
+            Call call = GenerationJson.parse(request, generator, extended);
             Pieces.requireUnits(maxUnits(call), maxUnits);
-            return generate(List.of(call), cancelled).next();
+            return Optional.ofNullable(
+                            compute(new TreeMap<>(Map.of(0, call)), cancelled).get(0))
+                    .orElseThrow(() -> MarketJson.invalid("the grammar is malformed", "see docs/spec/language.md"));
         } catch (GenerationException e) {
             if (e.reason() == GenerationException.Reason.CACHE_FULL) {
                 // A limit of this machine, which says nothing about the request.
@@ -66,14 +97,11 @@ record MarketGenerator(TextGenerator generator) implements MarketModel {
 
     /** FUNC-03: a row is a request of its own. An invalid one costs a unit. */
     private Output answerPiece(List<Bytes> rows, int maxUnits, BooleanSupplier cancelled) {
-        List<Call> calls = new ArrayList<>();
+        SortedMap<Integer, Call> calls = new TreeMap<>();
         Map<Integer, String> errors = new HashMap<>();
         for (int i = 0; i < rows.size(); i++) {
             try {
-                MarketJson.require(rows.get(i).size() <= MAX_ROW_BYTES, "the row is too long", "shorten it");
-                Call call = parse(rows.get(i));
-                generator.check(call.prompt());
-                calls.add(call);
+                calls.put(i, checked(rows.get(i)));
             } catch (GenerationException | InvalidRequestException e) {
                 if (!ROW_FAULTS.contains(e.code())) {
                     throw e;
@@ -82,113 +110,119 @@ record MarketGenerator(TextGenerator generator) implements MarketModel {
             }
         }
         Pieces.requireUnits(
-                errors.size() + calls.stream().mapToLong(this::maxUnits).sum(), maxUnits);
-        Pieces.requireFits(calls.stream().mapToLong(this::reservedBytes).sum());
-        Iterator<Output> outputs = generate(calls, cancelled);
+                errors.size()
+                        + calls.values().stream().mapToLong(this::maxUnits).sum(),
+                maxUnits);
+        Pieces.requireFits(
+                calls.values().stream().mapToLong(this::reservedBytes).sum());
+        Map<Integer, Output> outputs = compute(calls, cancelled);
         List<Pieces.Row> results = new ArrayList<>();
-        int units = errors.size();
+        int units = 0;
         for (int i = 0; i < rows.size(); i++) {
-            if (errors.containsKey(i)) {
-                results.add(Pieces.Row.error(errors.get(i)));
-            } else {
-                Output output = outputs.next();
-                results.add(Pieces.Row.of(output.bytes()));
-                units += output.units();
-            }
+            Output output = outputs.get(i);
+            results.add(
+                    output == null
+                            ? Pieces.Row.error(errors.getOrDefault(i, "INPUT_INVALID"))
+                            : Pieces.Row.of(output.bytes()));
+            units += output == null ? 1 : output.units();
         }
         return new Output(Pieces.answer(results), units);
     }
 
-    private Call parse(Bytes json) {
-        JsonNode request = MarketJson.requireObject(
-                MarketJson.read(json),
-                "the request",
-                "prompt",
-                "messages",
-                "max_tokens",
-                "temperature",
-                "top_p",
-                "seed",
-                "stop",
-                "logprobs");
-        GenerationSettings settings = settings(request);
-        return new Call(new TextGenerator.Prompt(prompt(request), settings), request.has("logprobs"));
+    private Call checked(Bytes row) {
+        MarketJson.require(row.size() <= GenerationJson.MAX_BYTES, "the row is too long", "shorten it");
+        Call call = GenerationJson.parse(row, generator, extended);
+        if (call.scores()) {
+            generator.checkScored(call.prompt());
+        } else {
+            generator.check(call.prompt(), call.settings());
+        }
+        return call;
     }
 
     private long maxUnits(Call call) {
-        return Math.min(
-                generator.contextLength(),
-                (long) call.prompt().tokens().length + call.prompt().settings().maxTokens());
+        long reply = call.scores() ? 0 : call.settings().maxTokens();
+        return Math.min(generator.contextLength(), call.prompt().length + reply);
     }
 
     /** Bounds the tokens and candidates that a piece holds in memory. */
     private long reservedBytes(Call call) {
-        return (maxUnits(call) - call.prompt().tokens().length)
-                * (1 + call.prompt().settings().topLogprobs())
-                * BYTES_PER_TOKEN;
+        long tokens = call.scores() ? call.prompt().length : maxUnits(call) - call.prompt().length;
+        return tokens * (1 + call.settings().topLogprobs()) * BYTES_PER_TOKEN;
     }
 
-    private Iterator<Output> generate(List<Call> calls, BooleanSupplier cancelled) {
-        List<GeneratedText> texts =
-                generator.generateAll(calls.stream().map(Call::prompt).toList(), cancelled);
-        return IntStream.range(0, calls.size())
-                .mapToObj(i -> output(calls.get(i), texts.get(i)))
-                .iterator();
+    /** The outputs by row. A row whose grammar does not compile has none. */
+    private Map<Integer, Output> compute(SortedMap<Integer, Call> calls, BooleanSupplier cancelled) {
+        Map<Integer, Output> outputs = new HashMap<>();
+        Iterator<Map.Entry<Integer, Call>> rest = calls.entrySet().iterator();
+        while (rest.hasNext()) {
+            computeNextBatch(rest, outputs, cancelled);
+        }
+        return outputs;
     }
 
-    private Output output(Call call, GeneratedText result) {
-        if (result.finish() == GeneratedText.Finish.CANCELLED) {
+    private void computeNextBatch(
+            Iterator<Map.Entry<Integer, Call>> rest, Map<Integer, Output> outputs, BooleanSupplier cancelled) {
+        List<Map.Entry<Integer, Call>> batch = new ArrayList<>();
+        List<TextGenerator.Prompt> prompts = new ArrayList<>();
+        // By their bytes, because the order of a schema's properties matters and JSON trees ignore it.
+        Map<Bytes, Optional<ReplyGrammar>> compiled = new HashMap<>();
+        long size = 0;
+        while (rest.hasNext() && size < MAX_COMPILED_SIZE) {
+            Map.Entry<Integer, Call> row = rest.next();
+            Call call = row.getValue();
+            if (call.scores()) {
+                outputs.put(row.getKey(), score(call, cancelled));
+                continue;
+            }
+            Optional<ReplyGrammar> grammar = Optional.empty();
+            if (call.grammar().isPresent()) {
+                requireTime(!cancelled.getAsBoolean());
+                JsonNode json = call.grammar().get();
+                int known = compiled.size();
+                grammar = compiled.computeIfAbsent(MarketJson.write(json), unseen -> ReplyGrammar.parse(json));
+                if (grammar.isEmpty()) {
+                    continue;
+                }
+                size += compiled.size() > known ? grammar.get().size() : 0;
+            }
+            batch.add(row);
+            prompts.add(new TextGenerator.Prompt(
+                    call.prompt(), call.settings(), grammar.map(ReplyGrammar::toBoundedGrammar)));
+        }
+        Iterator<GeneratedText> texts =
+                generator.generateAll(prompts, cancelled).iterator();
+        batch.forEach(row -> outputs.put(row.getKey(), generated(row.getValue(), texts.next())));
+    }
+
+    private Output score(Call call, BooleanSupplier cancelled) {
+        List<GeneratedToken> tokens =
+                generator.score(call.prompt(), call.settings().topLogprobs(), cancelled);
+        requireTime(tokens.size() == call.prompt().length - 1);
+        return output(call, new GeneratedText("", tokens, GeneratedText.Finish.LENGTH), 0);
+    }
+
+    private Output generated(Call call, GeneratedText result) {
+        requireTime(result.finish() != GeneratedText.Finish.CANCELLED);
+        return output(call, result, result.tokens().size());
+    }
+
+    private static void requireTime(boolean inTime) {
+        if (!inTime) {
             throw new CancellationException("the generation took too long");
         }
-        int promptTokens = call.prompt().tokens().length;
+    }
+
+    private Output output(Call call, GeneratedText result, int completionTokens) {
         ObjectNode answer = MarketJson.object()
                 .put("text", result.text())
                 .put("finish", result.finish().name().toLowerCase(Locale.ROOT))
-                .put("prompt_tokens", promptTokens)
-                .put("completion_tokens", result.tokens().size());
+                .put("prompt_tokens", call.prompt().length)
+                .put("completion_tokens", completionTokens);
         if (call.listsTokens()) {
             addTokens(result, answer.putArray("tokens"));
         }
-        return new Output(
-                MarketJson.write(answer), promptTokens + result.tokens().size());
-    }
-
-    private int[] prompt(JsonNode request) {
-        MarketJson.require(
-                request.has("prompt") != request.has("messages"),
-                "the request needs one prompt",
-                "give either prompt or messages");
-        if (request.has("prompt")) {
-            return generator.encode(MarketJson.text(request.get("prompt"), "prompt"));
-        }
-        return generator.encodeChat(
-                MarketJson.items(request.get("messages"), "messages", 1, generator.contextLength()).stream()
-                        .map(turn -> MarketJson.requireObject(turn, "a message", "role", "content"))
-                        .map(turn -> new ChatTurn(
-                                MarketJson.text(turn.path("role"), "role"),
-                                MarketJson.text(turn.path("content"), "content")))
-                        .toList());
-    }
-
-    private static GenerationSettings settings(JsonNode request) {
-        return new GenerationSettings(
-                number(request, "max_tokens", JsonNode::isInt).asInt(DEFAULT_MAX_TOKENS),
-                number(request, "temperature", JsonNode::isNumber).asDouble(0),
-                number(request, "top_p", JsonNode::isNumber).asDouble(1),
-                number(request, "seed", value -> value.isInt() || value.isLong())
-                        .asLong(0),
-                MarketJson.items(request.path("stop"), "stop", 0, GenerationSettings.MAX_STOP_STRINGS).stream()
-                        .map(stop -> MarketJson.text(stop, "stop"))
-                        .toList(),
-                number(request, "logprobs", JsonNode::isInt).asInt(0));
-    }
-
-    private static JsonNode number(JsonNode request, String key, Predicate<JsonNode> valid) {
-        MarketJson.require(
-                !request.has(key) || valid.test(request.get(key)),
-                key + " is not a number of the right type",
-                "see docs/market.md");
-        return request.path(key);
+        return new Output(MarketJson.write(answer), call.prompt().length + completionTokens);
     }
 
     private void addTokens(GeneratedText result, ArrayNode tokens) {

@@ -34,6 +34,9 @@ final class BatchScheduler {
     /** How many smaller tasks may pass the first one that waits for memory. */
     static final int MAX_OVERTAKES = 16;
 
+    /** A task waits for another one that is about to compute at least this many more of its tokens. */
+    private static final int MIN_AWAITED_TOKENS = 8;
+
     /** The prefix cache keeps at most this many times the context, even if the heap has room for more. */
     private static final int CACHED_CONTEXTS = 2;
 
@@ -148,6 +151,9 @@ final class BatchScheduler {
                 each.remove();
                 task.fail(tooLarge(pages));
             } else if (fits && (!passing || overtakes < MAX_OVERTAKES)) {
+                if (awaitsPrefix(task)) {
+                    continue;
+                }
                 // If the fork runs out of memory, the task must still be in a list, or its caller would wait for ever.
                 running.add(new Running(task, longestPrefix(task)));
                 each.remove();
@@ -166,22 +172,35 @@ final class BatchScheduler {
                 "shorten the prompt or the reply, or set a larger AUTONET_HEAP");
     }
 
+    /** Tasks that arrive together would otherwise each compute their common beginning. */
+    private boolean awaitsPrefix(DecodingTask task) {
+        for (Running other : running) {
+            if (other.unread() >= MIN_AWAITED_TOKENS && task.mayForkFrom(other.task)) {
+                int limit = Math.min(task.firstWanted(), other.task.tokens().length);
+                int common = PrefixCache.commonPrefix(task.tokens(), other.task.tokens(), limit);
+                if (common - other.sequence.length() >= MIN_AWAITED_TOKENS) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /** Forks from the cache or from a running task of the same owner. */
     private Sequence longestPrefix(DecodingTask task) {
         Sequence source = decoder.newSequence();
-        if (task.cacheOwner().isEmpty()) {
-            return source;
-        }
         int longest = 0;
         for (Running other : running) {
             int limit = Math.min(task.firstWanted(), other.sequence.length());
             int common = PrefixCache.commonPrefix(task.tokens(), other.task.tokens(), limit);
-            if (common > longest && other.task.cacheOwner().equals(task.cacheOwner())) {
+            if (common > longest && task.mayForkFrom(other.task)) {
                 source = other.sequence;
                 longest = common;
             }
         }
-        Sequence prefix = cache.fork(task.cacheOwner().get(), task.tokens(), longest, task.firstWanted())
+        int fromRunning = longest;
+        Sequence prefix = task.cacheOwner()
+                .flatMap(owner -> cache.fork(owner, task.tokens(), fromRunning, task.firstWanted()))
                 .orElse(null);
         if (prefix == null) {
             prefix = source.fork(longest);

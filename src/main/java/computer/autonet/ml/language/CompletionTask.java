@@ -3,6 +3,7 @@ package computer.autonet.ml.language;
 import computer.autonet.port.language.GeneratedText.Finish;
 import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.GenerationSettings;
+import computer.autonet.port.language.OutputGrammar;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -41,7 +42,12 @@ final class CompletionTask extends DecodingTask {
 
     @Override
     void accept(float[] logits) {
-        constraint.ifPresent(grammar -> grammar.mask(logits));
+        try {
+            constraint.ifPresent(grammar -> grammar.mask(logits));
+        } catch (OutputGrammar.LimitException e) {
+            end(Finish.GRAMMAR_LIMIT);
+            return;
+        }
         TokenSampler.Choice choice = sampler.next(logits);
         boolean complete = constraint.isPresent() && constraint.get().advance(choice.id());
         boolean endToken = endTokens.contains(choice.id());
@@ -59,6 +65,7 @@ final class CompletionTask extends DecodingTask {
     }
 
     private void end(Finish reason) {
+        constraint.ifPresent(GrammarConstraint::release);
         finish = reason;
         end();
     }

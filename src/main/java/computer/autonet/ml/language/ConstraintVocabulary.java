@@ -39,7 +39,7 @@ final class ConstraintVocabulary {
                     .forEach(id -> spelled.put(id, special.getBytes(StandardCharsets.UTF_8)));
         }
         return new GrammarConstraint(
-                grammar.newAutomaton(),
+                grammar,
                 index(),
                 token -> spelled.containsKey(token) ? spelled.get(token) : tokenBytes.apply(token),
                 endTokens);

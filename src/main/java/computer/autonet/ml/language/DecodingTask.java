@@ -2,6 +2,7 @@ package computer.autonet.ml.language;
 
 import computer.autonet.port.language.GeneratedToken;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 abstract sealed class DecodingTask permits CompletionTask, ScoringTask {
     private final Optional<String> cacheOwner;
     private final Queue<GeneratedToken> results = new ConcurrentLinkedQueue<>();
+    private Object group = new Object();
     private int[] tokens;
     private int cachedTokens = Integer.MAX_VALUE;
     private volatile int readTokens;
@@ -38,6 +40,17 @@ abstract sealed class DecodingTask permits CompletionTask, ScoringTask {
 
     final Optional<String> cacheOwner() {
         return cacheOwner;
+    }
+
+    /** Lets tasks without an owner fork from each other while they run. Call it before they are scheduled. */
+    static void sharePrefixes(List<? extends DecodingTask> tasks) {
+        var shared = new Object();
+        tasks.forEach((DecodingTask task) -> task.group = shared);
+    }
+
+    /** Whether this task may reuse the other's work, and so reveal by its timing what that one has read. */
+    final boolean mayForkFrom(DecodingTask other) {
+        return cacheOwner.isPresent() ? cacheOwner.equals(other.cacheOwner) : group.equals(other.group);
     }
 
     /** Keeps the reply out of the prefix cache. Call it before the task is scheduled. */

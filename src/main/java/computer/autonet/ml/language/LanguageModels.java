@@ -7,6 +7,7 @@ import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.model.RandomExamples;
+import computer.autonet.ml.model.llama.DecoderShape;
 import computer.autonet.ml.model.llama.DpoFamily;
 import computer.autonet.ml.model.llama.LlamaDecoder;
 import computer.autonet.ml.model.llama.LlamaFamily;
@@ -14,6 +15,7 @@ import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.language.GenerationException;
+import computer.autonet.port.language.PromptTokenizer;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.BlobRef;
@@ -112,6 +114,12 @@ public final class LanguageModels {
         var batch = new BatchRunner(
                 decoder, threads, new HeapShare.Weights(model.manifest().frozen(), quantization));
         return LlamaGenerator.of(batch, tokenizer, endTokens);
+    }
+
+    /** Reads and checks prompts as the open model does, without its weights. */
+    public static PromptTokenizer tokenizer(ModelManifest manifest, Map<String, byte[]> preprocessing) {
+        DecoderShape shape = DecoderShape.of(manifest);
+        return new DecoderTokenizer(new ChatTokenizer(preprocessing, shape.vocabulary()), shape);
     }
 
     /** Throws OPTIONS_INVALID unless the engine computes with such weights. */

@@ -12,7 +12,9 @@ public record GeneratedText(String text, List<GeneratedToken> tokens, Finish fin
         STOP,
         /** The token limit or the end of the context was reached. */
         LENGTH,
-        CANCELLED
+        CANCELLED,
+        /** The grammar's automaton has reached its limit of work. */
+        GRAMMAR_LIMIT
     }
 
     public GeneratedText {

@@ -29,6 +29,15 @@ public interface OutputGrammar {
         }
     }
 
+    /** An automaton with a limit on its work has reached it. That ends the generation. */
+    final class LimitException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        public LimitException() {
+            super("the grammar takes too much work", null, false, false);
+        }
+    }
+
     Automaton newAutomaton();
 
     /** Special tokens, such as {@code [TOOL_CALLS]}, that count as their spelling in the grammar and in the text. */

@@ -1,6 +1,7 @@
 package computer.autonet.port.language;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -9,26 +10,7 @@ import java.util.function.Consumer;
  * Methods block and refuse bad input with a {@link GenerationException}. Concurrent calls, also on different views, are
  * computed as one batch (LLAMA-07).
  */
-public interface TextGenerator extends AutoCloseable {
-    /** The most tokens of a prompt and its completion together. */
-    int contextLength();
-
-    int vocabularySize();
-
-    boolean hasChatTemplate();
-
-    /** Tokenizes a raw prompt, which may spell out special tokens. */
-    int[] encode(String text);
-
-    /** The prompt for the assistant's next message. A special token that a message spells out stays text. */
-    int[] encodeChat(List<ChatTurn> chat);
-
-    /** As {@link #encodeChat(List)}, with tools and their calls and results. */
-    int[] encodeChat(ToolChat chat);
-
-    /** The text that {@link #encodeChat(ToolChat)} tokenizes. */
-    String renderChat(ToolChat chat);
-
+public interface TextGenerator extends PromptTokenizer {
     /** The temperature that the model's makers recommend, or else 1. */
     double defaultTemperature();
 
@@ -39,12 +21,6 @@ public interface TextGenerator extends AutoCloseable {
     default SamplingControls defaultControls() {
         return SamplingControls.NONE;
     }
-
-    /** The text of these tokens, without special ones. */
-    String decode(int[] ids);
-
-    /** The UTF-8 bytes of a token, which may be part of a character; none for a special token. */
-    byte[] tokenBytes(int id);
 
     /**
      * Continues a prompt.
@@ -59,14 +35,15 @@ public interface TextGenerator extends AutoCloseable {
         return generate(prompt, settings, () -> false, token -> {});
     }
 
-    /** One prompt of a batch. */
+    /** One prompt of a batch. Its {@code grammar} replaces that of the view. */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record Prompt(int[] tokens, GenerationSettings settings) {}
+    record Prompt(int[] tokens, GenerationSettings settings, Optional<OutputGrammar> grammar) {
+        public Prompt(int[] tokens, GenerationSettings settings) {
+            this(tokens, settings, Optional.empty());
+        }
+    }
 
-    /** Throws what {@link #generate} would throw for this prompt on any machine. */
-    void check(Prompt prompt);
-
-    /** Continues all prompts as one batch on the calling thread, each with the result of {@link #generate}. */
+    /** Continues all prompts as one batch on the calling thread, each with the result of {@link #generate}. A common beginning is computed once. */
     List<GeneratedText> generateAll(List<Prompt> prompts, BooleanSupplier cancelled);
 
     /**
@@ -83,8 +60,4 @@ public interface TextGenerator extends AutoCloseable {
      * views with an equal {@code owner} share their work, and other calls leave nothing behind.
      */
     TextGenerator withPrefixCache(String owner);
-
-    /** Frees the tokenizer. No other call may be running. */
-    @Override
-    void close();
 }

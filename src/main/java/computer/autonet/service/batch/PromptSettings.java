@@ -1,25 +1,83 @@
 package computer.autonet.service.batch;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.engine.batch.BatchRow;
+import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.grammar.ContentFormat;
+import computer.autonet.ml.grammar.SchemaException;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.service.serve.BatchCompletions;
+import computer.autonet.support.JsonMappers;
 import computer.autonet.support.UserError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** How the prompts of a file are continued. With {@code chat}, each is a user's message. */
-public record PromptSettings(boolean chat, Optional<String> system, GenerationSettings generation) {
+/**
+ * How the prompts of a file are made and continued. An invalid combination throws OPTIONS_INVALID.
+ *
+ * @param chat whether each prompt is a user's message
+ * @param template a prompt in which <code>{name}</code> stands for a column
+ * @param choices the texts of which the answer is one; empty for no such limit
+ * @param schema the JSON schema of an object, whose fields become columns
+ */
+public record PromptSettings(
+        boolean chat,
+        Optional<String> system,
+        GenerationSettings generation,
+        Optional<String> template,
+        List<String> choices,
+        Optional<String> schema) {
     /** Those of {@code predict --prompt}. */
-    public static final PromptSettings DEFAULTS =
-            new PromptSettings(false, Optional.empty(), new GenerationSettings(128, 0.7, 0.9, 1, List.of(), 0));
+    public static final PromptSettings DEFAULTS = new PromptSettings(
+            false, Optional.empty(), new GenerationSettings(128, defaultTemperature(false), 0.9, 1, List.of(), 0));
 
-    /** Tokens that a chat template may add to a request's bytes. */
-    public static final int TEMPLATE_TOKENS = 256;
+    public static final int TEMPLATE_TOKENS = BatchCompletions.TEMPLATE_TOKENS;
+
+    public PromptSettings {
+        choices = choices.stream().map(String::strip).distinct().toList();
+        require(
+                choices.isEmpty() || schema.isEmpty(),
+                "--choices and --schema exclude each other",
+                "make the choices an enum in the schema");
+        require(
+                generation.stop().isEmpty() || (choices.isEmpty() && schema.isEmpty()),
+                "--stop could cut an answer of --choices or --schema",
+                "leave it out");
+        require(
+                choices.size() != 1,
+                "--choices has only " + Cells.list(choices),
+                "give two or more, with commas between them");
+        var unused = format(choices, schema);
+    }
+
+    public PromptSettings(boolean chat, Optional<String> system, GenerationSettings generation) {
+        this(chat, system, generation, Optional.empty(), List.of(), Optional.empty());
+    }
+
+    /** An answer that is {@code restricted} to choices or a schema is by default the most probable one. */
+    public static double defaultTemperature(boolean restricted) {
+        return restricted ? 0 : 0.7;
+    }
+
+    public PromptSettings withTemplate(String text) {
+        return new PromptSettings(chat, system, generation, Optional.of(text), choices, schema);
+    }
+
+    public PromptSettings withChoices(List<String> texts) {
+        return new PromptSettings(chat, system, generation, template, texts, schema);
+    }
+
+    public PromptSettings withSchema(String json) {
+        return new PromptSettings(chat, system, generation, template, choices, Optional.of(json));
+    }
 
     /** The row for a text, or for the turns of a chat if there are any. Each input takes the next seed, so that equal prompts differ. */
     BatchRow row(String text, List<ChatTurn> turns, long index) {
@@ -45,5 +103,54 @@ public record PromptSettings(boolean chat, Optional<String> system, GenerationSe
         // A token has at least one byte.
         return new BatchRow(
                 input, input.size() + (all.isEmpty() ? 0 : TEMPLATE_TOKENS) + reply, 16 * reply, Bytes.EMPTY);
+    }
+
+    Optional<JsonNode> schemaTree() {
+        return schema.map(PromptSettings::parse);
+    }
+
+    /** Empty for free text. */
+    Optional<ContentFormat> format() {
+        return format(choices, schema);
+    }
+
+    private static Optional<ContentFormat> format(List<String> choices, Optional<String> schema) {
+        if (choices.isEmpty()) {
+            return schema.map(PromptSettings::parse).map(PromptSettings::compile);
+        }
+        Optional<ContentFormat> format = ContentFormat.choices(JsonMappers.JSON.valueToTree(choices));
+        require(
+                format.isPresent(),
+                "a choice is empty or too long, or there are too many",
+                "give at most " + ContentFormat.MAX_CHOICES + " choices of 1 to " + ContentFormat.MAX_CHOICE_LENGTH
+                        + " characters");
+        return format;
+    }
+
+    private static JsonNode parse(String schema) {
+        JsonNode json = MarketJson.read(Bytes.of(schema.getBytes(UTF_8)));
+        require(json.isObject(), "--schema is not one JSON object with unique keys", "give a JSON schema, or its file");
+        return json;
+    }
+
+    private static ContentFormat compile(JsonNode schema) {
+        require(
+                schema.path("properties").isObject()
+                        && !schema.get("properties").isEmpty()
+                        && (!schema.has("type") || schema.get("type").asText().equals("object")),
+                "--schema describes no object with properties, which would become the columns",
+                "give one such as {\"properties\": {\"late\": {\"type\": \"boolean\"}}, \"required\": [\"late\"]}");
+        try {
+            return ContentFormat.schema(schema);
+        } catch (SchemaException e) {
+            throw new UserError(
+                    "OPTIONS_INVALID", "in --schema, " + e.getMessage(), "see JSON output in docs/serving.md", e);
+        }
+    }
+
+    private static void require(boolean condition, String problem, String remedy) {
+        if (!condition) {
+            throw new UserError("OPTIONS_INVALID", problem, remedy);
+        }
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Causes;
 import computer.autonet.ml.grammar.SchemaException;
 import computer.autonet.port.language.GenerationException;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
@@ -24,7 +25,11 @@ final class ApiError extends RuntimeException {
     private final @Nullable String parameter;
 
     ApiError(int status, String code, @Nullable String parameter, String message) {
-        super(message, null, false, false);
+        this(status, code, parameter, message, null);
+    }
+
+    private ApiError(int status, String code, @Nullable String parameter, String message, @Nullable Throwable cause) {
+        super(message, cause, false, false);
         this.status = status;
         this.code = code;
         this.parameter = parameter;
@@ -47,6 +52,11 @@ final class ApiError extends RuntimeException {
     }
 
     static ApiError generation(String promptParameter, GenerationException cause) {
+        ApiError error = describe(promptParameter, cause);
+        return new ApiError(error.status, error.code, error.parameter, String.valueOf(error.getMessage()), cause);
+    }
+
+    private static ApiError describe(String promptParameter, GenerationException cause) {
         String message = cause.problem() + "; " + cause.remedy();
         return switch (cause.reason()) {
             case CONTEXT_EXCEEDED -> contextExceeded(promptParameter, message);
@@ -90,7 +100,12 @@ final class ApiError extends RuntimeException {
             return this;
         }
         String name = rename.apply(parameter);
-        return new ApiError(status, code, name, String.valueOf(getMessage()).replace(quote(parameter), quote(name)));
+        return new ApiError(
+                status, code, name, String.valueOf(getMessage()).replace(quote(parameter), quote(name)), getCause());
+    }
+
+    Optional<String> parameter() {
+        return Optional.ofNullable(parameter);
     }
 
     ObjectNode toJson() {

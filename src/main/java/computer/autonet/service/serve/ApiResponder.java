@@ -2,6 +2,8 @@ package computer.autonet.service.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,7 +18,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** Lets one worker answer a request, with a JSON document or with server-sent events. It never waits for the client. */
-final class ApiResponder {
+final class ApiResponder implements ResponseSink {
     private final BooleanSupplier disconnected;
     private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
     private final AtomicInteger namedEvents = new AtomicInteger();
@@ -41,31 +43,38 @@ final class ApiResponder {
         return response;
     }
 
-    boolean isDisconnected() {
+    @Override
+    public boolean isDisconnected() {
         return disconnected.getAsBoolean();
     }
 
-    void requireConnected() {
-        if (isDisconnected()) {
-            throw ApiError.disconnected();
-        }
+    @Override
+    public String newId(String prefix) {
+        return prefix + UUID.randomUUID().toString().replace("-", "");
     }
 
-    void send(JsonNode body) {
+    @Override
+    public long epochSecond() {
+        return Instant.now().getEpochSecond();
+    }
+
+    @Override
+    public void send(JsonNode body) {
         response.complete(json(body));
     }
 
-    /** Sends a chunk of a completion. The first event sends status 200. */
-    void sendEvent(JsonNode event) {
+    @Override
+    public void sendEvent(JsonNode event) {
         stream(data(event.toString()));
     }
 
-    /** Sends an event of the Responses API, to which it adds the type and a sequence number. */
-    void sendEvent(String type, ObjectNode event) {
+    @Override
+    public void sendEvent(String type, ObjectNode event) {
         stream(named(type, event));
     }
 
-    void endEvents() {
+    @Override
+    public void endEvents() {
         if (namedEvents.get() == 0) {
             events.add(data("[DONE]"));
         }

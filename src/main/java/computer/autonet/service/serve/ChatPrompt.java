@@ -4,8 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import computer.autonet.ml.grammar.GrammarRule;
-import java.util.List;
+import computer.autonet.ml.grammar.ContentFormat;
+import computer.autonet.ml.grammar.ReasoningMode;
+import computer.autonet.ml.grammar.ReplyGrammar;
 import java.util.Optional;
 
 /** A chat's prompt under the request's tools, format and reasoning parameters. */
@@ -19,8 +20,8 @@ record ChatPrompt(CompletionModel.Prompt prompt, ReasoningMode reasoning, Option
     private static final String RESERVED = "messages|tools|documents|add_generation_prompt|(bos|eos|unk|pad)_token";
 
     static ChatPrompt read(RequestFields fields, CompletionModel model, boolean ignoreOptionalTools) {
-        Optional<GrammarRule> format = ResponseFormat.read(fields);
-        Optional<OfferedTools> tools = OfferedTools.read(fields, model, ignoreOptionalTools, format);
+        Optional<ContentFormat> format = ResponseFormat.read(fields);
+        Optional<OfferedTools> tools = OfferedTools.read(fields, model, ignoreOptionalTools, format.isPresent());
         ObjectNode variables = variables(fields, model);
         boolean forced =
                 format.isPresent() || tools.filter(OfferedTools::required).isPresent();
@@ -39,15 +40,10 @@ record ChatPrompt(CompletionModel.Prompt prompt, ReasoningMode reasoning, Option
         ReasoningMode mode = !mayReason
                 ? ReasoningMode.NONE
                 : prompt.opensReasoning() ? ReasoningMode.OPENED : ReasoningMode.OPTIONAL;
-        boolean spellsTags = mayReason && model.hasSpecialReasoningTags();
+        var grammar = new ReplyGrammar(
+                format, tools.map(OfferedTools::callable), mode, mayReason && model.hasSpecialReasoningTags());
         return new ChatPrompt(
-                tools.map(OfferedTools::grammar)
-                        .or(() -> format.map(rule -> rule.toGrammar(List.of())))
-                        .or(() -> spellsTags ? Optional.of(ReasoningGrammar.ANY_ANSWER) : Optional.empty())
-                        .map(grammar -> prompt.restrictedTo(new ReasoningGrammar(mode, grammar, spellsTags)))
-                        .orElse(prompt),
-                mode,
-                tools);
+                grammar.restricts() || grammar.spellsTags() ? prompt.restrictedTo(grammar) : prompt, mode, tools);
     }
 
     private static ObjectNode variables(RequestFields fields, CompletionModel model) {

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 /** Formats one choice of a chat or text completion, whole or token by token. */
 final class CompletionChoice {
@@ -17,13 +17,15 @@ final class CompletionChoice {
     private final boolean logprobs;
     private final int index;
     private final ReplyParser parser;
+    private final UnaryOperator<String> newId;
     private boolean roleSent;
     private int textOffset;
 
-    CompletionChoice(boolean chat, CompletionRequest request, int index) {
+    CompletionChoice(boolean chat, CompletionRequest request, int index, UnaryOperator<String> newId) {
         this.chat = chat;
         this.logprobs = request.logprobs();
         this.index = index;
+        this.newId = newId;
         this.parser = request.newParser();
     }
 
@@ -90,18 +92,14 @@ final class CompletionChoice {
         return choice;
     }
 
-    private static void addCall(ArrayNode calls, ToolCallParser.CallPart part) {
+    private void addCall(ArrayNode calls, ToolCallParser.CallPart part) {
         ObjectNode call = calls.addObject().put("index", part.index());
         part.name()
-                .ifPresent(name -> call.put("id", newId("call"))
+                .ifPresent(name -> call.put("id", newId.apply("call_"))
                         .put("type", "function")
                         .putObject("function")
                         .put("name", name));
         call.withObjectProperty("function").put("arguments", part.arguments());
-    }
-
-    static String newId(String prefix) {
-        return prefix + "_" + UUID.randomUUID().toString().replace("-", "");
     }
 
     private static void addChatLogprob(ObjectNode listed, CompletionModel.Token token) {

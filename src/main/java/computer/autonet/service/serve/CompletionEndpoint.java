@@ -4,20 +4,18 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.port.language.GenerationException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 
 /** Answers one request to {@code /v1/chat/completions} or {@code /v1/completions}. */
 final class CompletionEndpoint {
 
     private final boolean chat;
     private final CompletionRequest request;
-    private final ApiResponder responder;
+    private final ResponseSink responder;
     private final ObjectNode header;
 
-    private CompletionEndpoint(ServedModel model, boolean chat, RequestFields fields, ApiResponder responder) {
+    private CompletionEndpoint(ServedModel model, boolean chat, RequestFields fields, ResponseSink responder) {
         CompletionModel generator = model.require(model.generator());
         this.chat = chat;
         this.request = chat
@@ -26,13 +24,13 @@ final class CompletionEndpoint {
         this.responder = responder;
         this.header = JsonNodeFactory.instance
                 .objectNode()
-                .put("id", (chat ? "chatcmpl-" : "cmpl-") + UUID.randomUUID())
+                .put("id", responder.newId(chat ? "chatcmpl-" : "cmpl-"))
                 .put("object", chat ? "chat.completion" + (request.stream() ? ".chunk" : "") : "text_completion")
-                .put("created", Instant.now().getEpochSecond())
+                .put("created", responder.epochSecond())
                 .put("model", model.name());
     }
 
-    static void answer(ServedModel model, boolean chat, RequestFields fields, ApiResponder responder) {
+    static void answer(ServedModel model, boolean chat, RequestFields fields, ResponseSink responder) {
         try {
             new CompletionEndpoint(model, chat, fields, responder).run();
         } catch (GenerationException e) {
@@ -52,7 +50,7 @@ final class CompletionEndpoint {
                             request.logprobs(), request.settings().topLogprobs(), responder::isDisconnected))
                     : Optional.empty();
             for (int sample = 0; sample < request.samples(); sample++) {
-                var choice = new CompletionChoice(chat, request, index++);
+                var choice = new CompletionChoice(chat, request, index++, responder::newId);
                 CompletionModel.Result result = complete(prompt, echo, sample, choice);
                 responder.requireConnected();
                 promptTokens += sample == 0 ? result.promptTokens() : 0;

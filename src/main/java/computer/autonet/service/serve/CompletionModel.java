@@ -1,13 +1,15 @@
 package computer.autonet.service.serve;
 
 import computer.autonet.base.Bytes;
+import computer.autonet.ml.grammar.ReplyGrammar;
+import computer.autonet.ml.grammar.ToolCallFormat;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GenerationSettings;
-import computer.autonet.port.language.OutputGrammar;
 import computer.autonet.port.language.SamplingControls;
 import computer.autonet.port.language.ToolChat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -38,7 +40,7 @@ interface CompletionModel extends AutoCloseable {
                 GenerationSettings settings, boolean logprobs, BooleanSupplier cancelled, Consumer<Token> listener);
 
         /** A view that generates only texts of this grammar. */
-        default Prompt restrictedTo(OutputGrammar grammar) {
+        default Prompt restrictedTo(ReplyGrammar grammar) {
             throw needsLocalModel(ResponseFormat.FIELD);
         }
 
@@ -62,6 +64,21 @@ interface CompletionModel extends AutoCloseable {
 
     /** The token limit of a chat request that sets none. */
     int defaultChatTokens();
+
+    /** The same for a text completion: OpenAI's default. */
+    default int defaultTextTokens() {
+        return 16;
+    }
+
+    /** The first seed of a request that sets none, and that takes this many in a row. */
+    default long defaultSeed(int samples) {
+        return ThreadLocalRandom.current().nextLong();
+    }
+
+    /** The stop strings of a request that sets none. */
+    default List<String> defaultStop() {
+        return List.of();
+    }
 
     /** The temperature of a request that sets none. */
     default double defaultTemperature() {

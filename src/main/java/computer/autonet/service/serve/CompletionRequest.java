@@ -1,14 +1,15 @@
 package computer.autonet.service.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.ml.grammar.GrammarRule;
+import computer.autonet.ml.grammar.ContentFormat;
+import computer.autonet.ml.grammar.ReasoningMode;
+import computer.autonet.ml.grammar.ReplyGrammar;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.LogitAdjustments;
 import computer.autonet.port.language.SamplingControls;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 
 /**
@@ -35,9 +36,6 @@ record CompletionRequest(
 
     /** An answer is built in memory, and a prompt that is scored once is repeated in each of its choices. */
     private static final int MAX_ECHOED_LOGPROBS = 1 << 19;
-
-    /** OpenAI's default for text completions. */
-    private static final int DEFAULT_TEXT_TOKENS = 16;
 
     /** The parameters that differ between the two endpoints. */
     private record Task(
@@ -69,7 +67,7 @@ record CompletionRequest(
     }
 
     static CompletionRequest text(RequestFields fields, CompletionModel model) {
-        Optional<GrammarRule> format = ResponseFormat.read(fields);
+        Optional<ContentFormat> format = ResponseFormat.read(fields);
         JsonNode prompt = fields.required("prompt");
         List<JsonNode> prompts = prompt.path(0).isNumber() ? List.of(prompt) : fields.list("prompt", MAX_CHOICES);
         boolean echo = fields.flag("echo");
@@ -81,15 +79,14 @@ record CompletionRequest(
                                 .map(each -> restrict(prompt(each, model), format))
                                 .toList(),
                         fields.integer("max_tokens", echo ? 0 : 1, Integer.MAX_VALUE)
-                                .orElse(DEFAULT_TEXT_TOKENS),
+                                .orElseGet(model::defaultTextTokens),
                         fields.integer("logprobs", 0, GenerationSettings.MAX_TOP_LOGPROBS),
                         echo,
                         Optional.empty()));
     }
 
-    private static CompletionModel.Prompt restrict(CompletionModel.Prompt prompt, Optional<GrammarRule> format) {
-        return format.map(rule -> prompt.restrictedTo(rule.toGrammar(List.of())))
-                .orElse(prompt);
+    private static CompletionModel.Prompt restrict(CompletionModel.Prompt prompt, Optional<ContentFormat> format) {
+        return format.map(ReplyGrammar::of).map(prompt::restrictedTo).orElse(prompt);
     }
 
     private static int tokenLimit(RequestFields fields, String name, int otherwise) {
@@ -100,12 +97,14 @@ record CompletionRequest(
         double temperature = fields.number("temperature", 0, 2).orElseGet(model::defaultTemperature);
         // A repeatable request keeps its text across releases, and earlier ones did not apply these defaults.
         boolean repeatable = temperature == 0 || fields.optional("seed").isPresent();
+        int samples =
+                fields.integer("n", 1, MAX_CHOICES / task.prompts().size()).orElse(1);
         var settings = new GenerationSettings(
                 Math.max(1, task.maxTokens()),
                 temperature,
                 fields.number("top_p", 0, 1).orElseGet(model::defaultTopP),
-                fields.int64("seed").orElseGet(() -> ThreadLocalRandom.current().nextLong()),
-                fields.optional("stop").map(CompletionRequest::stopStrings).orElse(List.of()),
+                fields.int64("seed").orElseGet(() -> model.defaultSeed(samples)),
+                fields.optional("stop").map(CompletionRequest::stopStrings).orElseGet(model::defaultStop),
                 task.topLogprobs().orElse(0),
                 new LogitAdjustments(
                         penalty(fields, "frequency_penalty"),
@@ -116,7 +115,7 @@ record CompletionRequest(
                 controls(fields, repeatable ? SamplingControls.NONE : model.defaultControls()));
         var request = new CompletionRequest(
                 task.prompts(),
-                fields.integer("n", 1, MAX_CHOICES / task.prompts().size()).orElse(1),
+                samples,
                 settings,
                 task.topLogprobs().isPresent(),
                 task.echo(),

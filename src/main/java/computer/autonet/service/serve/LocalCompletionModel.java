@@ -1,77 +1,41 @@
 package computer.autonet.service.serve;
 
 import computer.autonet.base.Bytes;
+import computer.autonet.ml.grammar.ReplyGrammar;
+import computer.autonet.ml.grammar.ToolCallFormat;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GeneratedText;
 import computer.autonet.port.language.GeneratedToken;
-import computer.autonet.port.language.GenerationException;
 import computer.autonet.port.language.GenerationSettings;
-import computer.autonet.port.language.OutputGrammar;
 import computer.autonet.port.language.SamplingControls;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.language.ToolChat;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
-/**
- * Generates text in this process.
- *
- * @param specialTags the reasoning tags by id, if they are special tokens
- */
-record LocalCompletionModel(
-        TextGenerator generator,
-        Optional<ToolCallFormat> toolFormat,
-        boolean switchesReasoning,
-        Map<Integer, String> specialTags)
-        implements CompletionModel {
-    /** Enough for a start tag and the space after it, even with one token for each byte. */
-    private static final int TAG_TOKENS = 16;
-
+/** Generates text in this process. */
+record LocalCompletionModel(TextGenerator generator, ChatConventions conventions) implements CompletionModel {
     /** A server has at most one API key, so all its clients share one prefix cache. */
     LocalCompletionModel(TextGenerator generator) {
-        this(
-                generator.withPrefixCache(""),
-                ToolCallFormat.of(generator::renderChat),
-                readsThinkingVariable(generator),
-                findSpecialTags(generator));
+        this(generator.withPrefixCache(""), new ChatConventions(generator));
     }
 
-    private static Map<Integer, String> findSpecialTags(TextGenerator generator) {
-        int first = generator.encode("").length;
-        int[] ids = generator.encode(ReasoningMode.START_TAG + ReasoningMode.END_TAG);
-        return ids.length == first + 2
-                        && ids[first] != ids[first + 1]
-                        && generator
-                                .decode(Arrays.copyOfRange(ids, first, ids.length))
-                                .isEmpty()
-                ? Map.of(ids[first], ReasoningMode.START_TAG, ids[first + 1], ReasoningMode.END_TAG)
-                : Map.of();
+    @Override
+    public Optional<ToolCallFormat> toolFormat() {
+        return conventions.toolFormat();
+    }
+
+    @Override
+    public boolean switchesReasoning() {
+        return conventions.switchesReasoning();
     }
 
     @Override
     public boolean hasSpecialReasoningTags() {
-        return !specialTags.isEmpty();
-    }
-
-    private static boolean readsThinkingVariable(TextGenerator generator) {
-        try {
-            return !renderProbe(generator, true).equals(renderProbe(generator, false));
-        } catch (GenerationException noUsableTemplate) {
-            return false;
-        }
-    }
-
-    private static String renderProbe(TextGenerator generator, boolean thinking) {
-        return generator.renderChat(new ToolChat(
-                "[" + ToolCallFormat.PROBE_QUESTION + "]",
-                "[]",
-                "{\"" + ChatPrompt.THINKING + "\": " + thinking + "}"));
+        return conventions.hasSpecialTags();
     }
 
     @Override
@@ -131,8 +95,8 @@ record LocalCompletionModel(
             this.view = view;
             this.ids = ids;
             this.text = text;
-            // A cancelled generation only checks its prompt. So a batch with a bad one fails before its stream begins.
-            generator.generate(ids, GenerationSettings.greedy(1), () -> true, token -> {});
+            // A batch with a bad prompt fails before its stream begins.
+            generator.check(ids, GenerationSettings.greedy(1));
         }
 
         @Override
@@ -149,37 +113,18 @@ record LocalCompletionModel(
         }
 
         @Override
-        public Prompt restrictedTo(OutputGrammar grammar) {
-            return new LocalPrompt(generator.restrictedTo(grammar), ids, text);
+        public Prompt restrictedTo(ReplyGrammar grammar) {
+            return new LocalPrompt(generator.restrictedTo(grammar.toGrammar()), ids, text);
         }
 
-        /** A tag before the last special token belongs to a message. */
         @Override
         public boolean opensReasoning() {
-            int from = ids.length;
-            while (from > Math.max(0, ids.length - TAG_TOKENS) && isText(ids[from - 1])) {
-                from--;
-            }
-            String tail =
-                    generator.decode(Arrays.copyOfRange(ids, from, ids.length)).stripTrailing();
-            return hasSpecialReasoningTags()
-                    ? tail.isEmpty() && from > 0 && ReasoningMode.START_TAG.equals(specialTags.get(ids[from - 1]))
-                    : tail.endsWith(ReasoningMode.START_TAG);
+            return conventions.opensReasoning(ids);
         }
 
         @Override
         public Prompt withReasoningClosed() {
-            if (!opensReasoning()) {
-                return this;
-            }
-            IntStream end = IntStream.of(generator.encode("\n" + ReasoningMode.END_TAG + "\n\n"))
-                    .filter(id -> isText(id) || specialTags.containsKey(id));
-            return new LocalPrompt(
-                    view, IntStream.concat(IntStream.of(ids), end).toArray(), Optional.empty());
-        }
-
-        private boolean isText(int id) {
-            return generator.tokenBytes(id).length > 0;
+            return opensReasoning() ? new LocalPrompt(view, conventions.closeReasoning(ids), Optional.empty()) : this;
         }
 
         @Override

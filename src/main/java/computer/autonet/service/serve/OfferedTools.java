@@ -4,39 +4,24 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import computer.autonet.ml.grammar.GrammarRule;
-import computer.autonet.ml.grammar.SchemaCompiler;
+import computer.autonet.ml.grammar.CallableTools;
 import computer.autonet.ml.grammar.SchemaException;
-import computer.autonet.port.language.OutputGrammar;
+import computer.autonet.ml.grammar.ToolCallFormat;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * The tools that a chat's next message may call.
  *
  * @param definitions what the chat template shows
- * @param arguments the rule of the arguments of each tool that may be called
- * @param content the rule of a message without calls, if {@code response_format} sets one
+ * @param formatted whether the text of a message without calls has a format
  */
-record OfferedTools(
-        ToolCallFormat format,
-        ArrayNode definitions,
-        Map<String, GrammarRule> arguments,
-        boolean required,
-        boolean parallel,
-        Optional<GrammarRule> content) {
-    static final int MAX_TOOLS = 128;
-
-    private static final Pattern NAME = Pattern.compile("[\\w.:-]{1,128}");
-
+record OfferedTools(ArrayNode definitions, CallableTools callable, boolean formatted) {
     /** Empty if no tool can be called. With {@code ignoreOptional}, that includes a model without tools that need not call one. */
     static Optional<OfferedTools> read(
-            RequestFields fields, CompletionModel model, boolean ignoreOptional, Optional<GrammarRule> content) {
+            RequestFields fields, CompletionModel model, boolean ignoreOptional, boolean formatted) {
         Optional<JsonNode> choice = fields.optional("tool_choice");
         Optional<String> named = choice.filter(
                         given -> given.path("type").asText().equals("function"))
@@ -64,21 +49,24 @@ record OfferedTools(
                         "tools",
                         "they need a model that runs on this server and has tools in its chat template; leave them out"
                                 + (required ? "" : ", or start the server with --ignore-optional-tools")));
-        List<JsonNode> tools = fields.list("tools", MAX_TOOLS);
+        List<JsonNode> tools = fields.list("tools", CallableTools.MAX_TOOLS);
         ArrayNode definitions = definitions(tools);
-        return Optional.of(new OfferedTools(
+        var callable = new CallableTools(
                 format,
-                definitions,
-                arguments(tools, definitions, named),
                 required,
-                fields.optional("parallel_tool_calls").isEmpty() || fields.flag("parallel_tool_calls"),
-                content));
+                fields.optional("parallel_tool_calls").isEmpty() || fields.flag("parallel_tool_calls"));
+        addCallable(callable, tools, definitions, named);
+        return Optional.of(new OfferedTools(definitions, callable, formatted));
     }
 
-    /** The name in the object of a function or a call. It needs no escaping in JSON. */
+    boolean required() {
+        return callable.required();
+    }
+
+    /** The name in the object of a function or a call. */
     static String name(RequestFields function, String path) {
         JsonNode name = function.required("name");
-        if (!name.isTextual() || !NAME.matcher(name.asText()).matches()) {
+        if (!name.isTextual() || !CallableTools.NAME.matcher(name.asText()).matches()) {
             throw ApiError.invalid(path + ".name", "1 to 128 letters, digits and _.:-");
         }
         return name.asText();
@@ -112,43 +100,31 @@ record OfferedTools(
         return definitions;
     }
 
-    private static Map<String, GrammarRule> arguments(
-            List<JsonNode> tools, ArrayNode definitions, Optional<String> named) {
-        var strict = new SchemaCompiler();
-        var lenient = SchemaCompiler.lenient();
-        Map<String, GrammarRule> arguments = new LinkedHashMap<>();
+    private static void addCallable(
+            CallableTools callable, List<JsonNode> tools, ArrayNode definitions, Optional<String> named) {
         for (int i = 0; i < definitions.size(); i++) {
             JsonNode function = definitions.get(i).get("function");
             String name = function.get("name").asText();
-            JsonNode schema = function.get("parameters");
-            // The strict compiler also refuses what is no schema at all.
-            boolean isStrict =
-                    tools.get(i).at("/function/strict").asBoolean() || !(schema.isObject() || schema.isBoolean());
             try {
                 if (named.orElse(name).equals(name)) {
-                    arguments.put(name, (isStrict ? strict : lenient).arguments(schema));
+                    callable.add(
+                            name,
+                            function.get("parameters"),
+                            tools.get(i).at("/function/strict").asBoolean());
                 }
             } catch (SchemaException e) {
                 throw ApiError.schema("tools[" + i + "].function.parameters", e);
             }
         }
-        if (arguments.isEmpty()) {
+        if (callable.isEmpty()) {
             throw ApiError.invalid("tool_choice.function.name", "the name of one of the 'tools'");
         }
-        return arguments;
-    }
-
-    OutputGrammar grammar() {
-        GrammarRule message = required
-                ? format.calls(arguments, parallel)
-                : content.map(json -> GrammarRule.choice(json, format.markedCalls(arguments, parallel)))
-                        .orElseGet(() -> format.textOrCalls(arguments, parallel));
-        return message.toGrammar(format.specialTokens());
     }
 
     /** Within formatted content, a marker is only text. */
     ToolCallParser newParser() {
-        return content.isPresent() && !required
+        ToolCallFormat format = callable.format();
+        return formatted && !required()
                 ? new ToolCallParser(Optional.empty(), Optional.of(format.marker()))
                 : new ToolCallParser(Optional.of(format.marker()), format.unmarkedStart());
     }

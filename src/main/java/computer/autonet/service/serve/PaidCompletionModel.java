@@ -3,6 +3,7 @@ package computer.autonet.service.serve;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Bytes;
+import computer.autonet.ml.inference.GenerationJson;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.LogitAdjustments;
@@ -15,9 +16,6 @@ import java.util.List;
 record PaidCompletionModel(MarketBackend market) implements CompletionModel {
     /** A request reserves its whole token limit from the budget, and must be answered within the market's deadline. */
     private static final int DEFAULT_CHAT_TOKENS = 256;
-
-    /** Tokens that a chat template may add to the request's bytes. */
-    private static final int TEMPLATE_TOKENS = 256;
 
     /** Providers decline a chat, free of charge, if the model has no template. */
     @Override
@@ -57,7 +55,8 @@ record PaidCompletionModel(MarketBackend market) implements CompletionModel {
             if (logprobs) {
                 request.put("logprobs", settings.topLogprobs());
             }
-            long units = (long) settings.maxTokens() + MarketJson.write(prompt).size() + TEMPLATE_TOKENS;
+            long units =
+                    (long) settings.maxTokens() + MarketJson.write(prompt).size() + BatchCompletions.TEMPLATE_TOKENS;
             Result result = market.buy(
                     request, (int) Math.min(ExampleSchema.MAX_TOKENS, units), answer -> result(answer, logprobs));
             result.tokens().forEach(listener);
@@ -81,12 +80,13 @@ record PaidCompletionModel(MarketBackend market) implements CompletionModel {
         }
     }
 
-    private static Result result(JsonNode answer, boolean logprobs) {
+    /** Reads the answer of MARKET-12. */
+    static Result result(JsonNode answer, boolean logprobs) {
         String text = answer.required("text").asText();
         return new Result(
                 text,
                 logprobs ? parseTokens(answer.required("tokens")) : List.of(new Token(text, Bytes.EMPTY, 0, List.of())),
-                answer.required("finish").asText().equals("length"),
+                GenerationJson.isCut(answer),
                 answer.required("prompt_tokens").asInt(),
                 answer.required("completion_tokens").asInt());
     }

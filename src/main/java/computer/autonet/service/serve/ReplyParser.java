@@ -1,8 +1,9 @@
 package computer.autonet.service.serve;
 
-import static computer.autonet.service.serve.ReasoningMode.END_TAG;
-import static computer.autonet.service.serve.ReasoningMode.OPENINGS;
+import static computer.autonet.ml.grammar.ReasoningMode.END_TAG;
+import static computer.autonet.ml.grammar.ReasoningMode.OPENINGS;
 
+import computer.autonet.ml.grammar.ReasoningMode;
 import java.util.List;
 import java.util.Optional;
 

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.ml.grammar.CallableTools;
+import computer.autonet.ml.grammar.ToolCallFormat;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.ToolChat;
 import java.util.ArrayList;
@@ -72,7 +74,7 @@ final class RequestMessages {
                 "content",
                 (calls || message.has(REASONING)) && fields.optional("content").isEmpty() ? "" : content(fields, path));
         if (calls) {
-            List<JsonNode> list = fields.list("tool_calls", OfferedTools.MAX_TOOLS);
+            List<JsonNode> list = fields.list("tool_calls", CallableTools.MAX_TOOLS);
             for (int i = 0; i < list.size(); i++) {
                 addCall(message, list.get(i), path + ".tool_calls[" + i + "]");
             }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.port.language.GenerationException;
-import java.time.Instant;
 import java.util.List;
 
 /** Answers one request to {@code /v1/responses}. */
@@ -21,18 +20,18 @@ final class ResponsesEndpoint {
             "tools");
 
     private final CompletionRequest request;
-    private final ApiResponder responder;
+    private final ResponseSink responder;
     private final ObjectNode response;
     private boolean announced;
 
-    private ResponsesEndpoint(String model, RequestFields fields, CompletionRequest request, ApiResponder responder) {
+    private ResponsesEndpoint(String model, RequestFields fields, CompletionRequest request, ResponseSink responder) {
         this.request = request;
         this.responder = responder;
         this.response = JsonNodeFactory.instance
                 .objectNode()
-                .put("id", CompletionChoice.newId("resp"))
+                .put("id", responder.newId("resp_"))
                 .put("object", "response")
-                .put("created_at", Instant.now().getEpochSecond())
+                .put("created_at", responder.epochSecond())
                 .put("model", model)
                 .put("status", "in_progress")
                 .putNull("error")
@@ -47,7 +46,7 @@ final class ResponsesEndpoint {
         ECHOED.forEach(name -> fields.optional(name).ifPresent(value -> response.set(name, value)));
     }
 
-    static void answer(ServedModel model, RequestFields fields, ResponseStore store, ApiResponder responder) {
+    static void answer(ServedModel model, RequestFields fields, ResponseStore store, ResponseSink responder) {
         CompletionModel generator = model.require(model.generator());
         ResponsesInput.Items input = store.resolve(fields);
         RequestFields chat = ResponsesRequest.asChat(fields, input);
@@ -63,7 +62,7 @@ final class ResponsesEndpoint {
 
     private void run(ResponseStore store, ResponsesInput.Items input) {
         ReplyParser parser = request.newParser();
-        var output = new ResponsesOutput((type, event) -> {
+        var output = new ResponsesOutput(responder::newId, (type, event) -> {
             announce();
             send(type, event);
         });

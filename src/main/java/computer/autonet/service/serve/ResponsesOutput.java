@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 
 /** Builds the output items of the Responses API from a reply's parts, and reports each step as a stream event. */
 final class ResponsesOutput {
@@ -23,6 +24,7 @@ final class ResponsesOutput {
         }
     }
 
+    private final UnaryOperator<String> newId;
     private final BiConsumer<String, ObjectNode> events;
     private final ArrayNode items = JsonNodeFactory.instance.arrayNode();
 
@@ -32,7 +34,8 @@ final class ResponsesOutput {
     private Kind kind = Kind.REASONING;
 
     /** {@code events} gets each event's type and fields, which may change after it returns. */
-    ResponsesOutput(BiConsumer<String, ObjectNode> events) {
+    ResponsesOutput(UnaryOperator<String> newId, BiConsumer<String, ObjectNode> events) {
+        this.newId = newId;
         this.events = events;
     }
 
@@ -70,7 +73,7 @@ final class ResponsesOutput {
         kind = next;
         text.setLength(0);
         ObjectNode item = items.addObject()
-                .put("id", CompletionChoice.newId(kind.idPrefix))
+                .put("id", newId.apply(kind.idPrefix + "_"))
                 .put("type", kind.itemType)
                 .put("status", "in_progress");
         switch (kind) {
@@ -80,7 +83,7 @@ final class ResponsesOutput {
             }
             case MESSAGE -> item.put("role", "assistant").putArray("content");
             case CALL ->
-                item.put("call_id", CompletionChoice.newId("call"))
+                item.put("call_id", newId.apply("call_"))
                         .put("name", functionName)
                         .put("arguments", "");
         }

@@ -1,5 +1,6 @@
 package computer.autonet.service.serve;
 
+import computer.autonet.ml.grammar.ToolCallFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

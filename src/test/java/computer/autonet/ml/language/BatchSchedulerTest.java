@@ -154,13 +154,40 @@ class BatchSchedulerTest {
         scheduler.add(alice.completion(prompt, exactly(50)));
         assertThat(complete(scheduler, alice.completion(Arrays.copyOf(prompt, 190), exactly(1))))
                 .isGreaterThan(1);
+        assertThat(scheduler.statistics().reusedTokens()).isEqualTo(189);
         for (LlamaGenerator other : List.of(generator.withPrefixCache("bob"), generator, generator)) {
             complete(scheduler, other.completion(prompt, exactly(1)));
         }
-        assertThat(scheduler.statistics().reusedTokens()).isZero();
+        assertThat(scheduler.statistics().reusedTokens()).isEqualTo(189);
 
         assertThat(complete(scheduler, alice.completion(prompt, exactly(1)))).isEqualTo(1);
-        assertThat(scheduler.statistics().reusedTokens()).isEqualTo(199);
+        assertThat(scheduler.statistics().reusedTokens()).isEqualTo(189 + 199);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rowsThatArriveTogetherComputeTheirCommonBeginningOnce(boolean cached) {
+        BatchScheduler scheduler = scheduler(400);
+        LlamaGenerator view = cached ? generator.withPrefixCache("") : generator;
+        List<int[]> prompts = IntStream.range(0, 30)
+                .mapToObj(i -> join(prompt(150, 1), join(new int[] {i}, prompt(i, i))))
+                .toList();
+        List<CompletionTask> rows = prompts.stream()
+                .map(prompt -> view.completion(prompt, exactly(3)))
+                .toList();
+        DecodingTask.sharePrefixes(rows);
+        rows.forEach(scheduler::add);
+        for (int step = 0; !rows.stream().allMatch(DecodingTask::hasEnded); step++) {
+            assertThat(step).isLessThan(100);
+            scheduler.step();
+        }
+
+        assertThat(scheduler.statistics().reusedTokens()).isEqualTo(29 * 150);
+        assertThat(scheduler.pagesHeld() > 0).isEqualTo(cached);
+        assertThat(rows.stream().map(BatchSchedulerTest::results))
+                .containsExactlyElementsOf(prompts.stream()
+                        .map(prompt -> generator.generate(prompt, exactly(3)).tokens())
+                        .toList());
     }
 
     @Test

@@ -4,6 +4,8 @@ import static computer.autonet.testkit.GrammarTexts.accepts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.ml.grammar.GrammarRule;
+import computer.autonet.ml.grammar.ReasoningGrammar;
+import computer.autonet.ml.grammar.ReasoningMode;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

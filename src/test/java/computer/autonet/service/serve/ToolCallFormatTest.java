@@ -4,23 +4,30 @@ import static computer.autonet.testkit.GrammarTexts.accepts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import computer.autonet.ml.grammar.GrammarRule;
-import computer.autonet.ml.grammar.JsonRules;
-import java.util.Map;
+import computer.autonet.ml.grammar.CallableTools;
+import computer.autonet.ml.grammar.ContentFormat;
+import computer.autonet.ml.grammar.ReasoningMode;
+import computer.autonet.ml.grammar.ReplyGrammar;
+import computer.autonet.ml.grammar.ToolCallFormat;
+import computer.autonet.port.language.OutputGrammar;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the models write when they may call tools. Single quotes stand for double quotes, and ~ for a line break. */
 class ToolCallFormatTest {
-    private static OfferedTools tools(ToolCallFormat format, boolean parallel, Optional<GrammarRule> content) {
-        return new OfferedTools(
-                format,
-                JsonNodeFactory.instance.arrayNode(),
-                Map.of("f", JsonRules.ANY_OBJECT, "g", GrammarRule.literal("{}")),
-                false,
-                parallel,
-                content);
+    private static OfferedTools tools(ToolCallFormat format, boolean parallel, boolean json) {
+        var callable = new CallableTools(format, false, parallel);
+        callable.add("f", JsonNodeFactory.instance.objectNode().put("type", "object"), true);
+        callable.add("g", JsonNodeFactory.instance.objectNode(), true);
+        return new OfferedTools(JsonNodeFactory.instance.arrayNode(), callable, json);
+    }
+
+    private static OutputGrammar.Automaton automaton(OfferedTools tools) {
+        Optional<ContentFormat> content = tools.formatted() ? Optional.of(ContentFormat.ANY_OBJECT) : Optional.empty();
+        return new ReplyGrammar(content, Optional.of(tools.callable()), ReasoningMode.NONE, false)
+                .toGrammar()
+                .newAutomaton();
     }
 
     private static String text(String written) {
@@ -61,8 +68,8 @@ class ToolCallFormatTest {
             """)
     void messagesSplitIntoContentAndCallsHoweverTheyArrive(
             ToolCallFormat format, boolean json, String message, String expected) {
-        OfferedTools tools = tools(format, true, json ? Optional.of(JsonRules.ANY_OBJECT) : Optional.empty());
-        assertThat(accepts(tools.grammar().newAutomaton(), text(message))).isTrue();
+        OfferedTools tools = tools(format, true, json);
+        assertThat(accepts(automaton(tools), text(message))).isTrue();
         for (int length = 1; length <= message.length(); length++) {
             assertThat(parse(tools, text(message), length)).isEqualTo(text(expected));
         }
@@ -79,7 +86,7 @@ class ToolCallFormatTest {
             MISTRAL; [TOOL_CALLS][]
             """)
     void aCallThatHasBegunMustBeOneValidCall(ToolCallFormat format, String message) {
-        assertThat(accepts(tools(format, false, Optional.empty()).grammar().newAutomaton(), text(message)))
+        assertThat(accepts(automaton(tools(format, false, false)), text(message)))
                 .isFalse();
     }
 }

@@ -130,12 +130,25 @@ public final class ChatTokenizer implements AutoCloseable {
             throw TextTokenizer.unusable(e);
         }
         if (Arrays.stream(ids).anyMatch(id -> id >= vocabularySize)) {
+            requireEmbeddings(ids);
             throw new DataException(
                     DataException.Reason.MODEL_MALFORMED,
                     "tokenizer.json has more than the model's " + vocabularySize + " tokens",
                     "use the tokenizer that belongs to this model");
         }
         return Arrays.stream(ids).mapToInt(Math::toIntExact).toArray();
+    }
+
+    /** Gemma 3's tokenizer has a token for images that its text models lack. That is a fault of the text, not of the model. */
+    private void requireEmbeddings(long[] ids) {
+        vocabulary.specials().forEach((spelling, id) -> {
+            if (id >= vocabularySize && Arrays.stream(ids).anyMatch(each -> each == id)) {
+                throw new GenerationException(
+                        GenerationException.Reason.PROMPT_INVALID,
+                        "the text spells the token " + spelling + ", for which the model has no embedding",
+                        "remove it");
+            }
+        });
     }
 
     /** Only the template can write special tokens: a message cannot end its own turn or start another. */

@@ -141,7 +141,7 @@ public record DecoderShape(
                 TrainingException.Reason.RECIPE_INVALID, "the language model has " + what, "choose another model");
     }
 
-    static DecoderShape of(ModelManifest manifest) {
+    public static DecoderShape of(ModelManifest manifest) {
         return read(new ModelSettings(manifest.settings()));
     }
 

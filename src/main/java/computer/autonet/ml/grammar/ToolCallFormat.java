@@ -1,4 +1,4 @@
-package computer.autonet.service.serve;
+package computer.autonet.ml.grammar;
 
 import static computer.autonet.ml.grammar.GrammarRule.UNBOUNDED;
 import static computer.autonet.ml.grammar.GrammarRule.choice;
@@ -7,7 +7,6 @@ import static computer.autonet.ml.grammar.GrammarRule.oneOf;
 import static computer.autonet.ml.grammar.GrammarRule.range;
 import static computer.autonet.ml.grammar.GrammarRule.sequence;
 
-import computer.autonet.ml.grammar.GrammarRule;
 import computer.autonet.port.language.GenerationException;
 import computer.autonet.port.language.ToolChat;
 import java.util.List;
@@ -17,7 +16,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** How a family of models writes tool calls. Each call is a JSON object with a name and then its arguments. */
-enum ToolCallFormat {
+public enum ToolCallFormat {
     /** Hermes, Qwen and SmolLM3: each call stands between {@code <tool_call>} tags. */
     HERMES("<tool_call>", "arguments"),
     /** As {@link #HERMES}, for a template that reads earlier calls only from a message's content, as SmolLM3's does. */
@@ -37,7 +36,7 @@ enum ToolCallFormat {
     private static final String PROBE_TOOLS = """
             [{"type": "function", "function": {"name": "probe_tool", "description": "Probes.", "parameters":
               {"type": "object", "properties": {"key": {"type": "string", "description": "A key."}}}}}]""";
-    static final String PROBE_QUESTION = "{\"role\": \"user\", \"content\": \"Hello\"}";
+    public static final String PROBE_QUESTION = "{\"role\": \"user\", \"content\": \"Hello\"}";
     private static final String PROBE_CALL = """
             {"role": "assistant", "content": "", "tool_calls": [{"id": "probe0001", "type": "function",
               "function": {"name": "probe_tool", "arguments": "{\\"key\\": \\"probe_value\\"}"}}]},
@@ -54,7 +53,7 @@ enum ToolCallFormat {
     }
 
     /** Finds a chat template's format by rendering a call with it; empty if it has no tools, or an unknown format. */
-    static Optional<ToolCallFormat> of(Function<ToolChat, String> template) {
+    public static Optional<ToolCallFormat> of(Function<ToolChat, String> template) {
         String offer;
         String history;
         try {
@@ -87,12 +86,12 @@ enum ToolCallFormat {
     }
 
     /** The text after which calls follow. */
-    String marker() {
+    public String marker() {
         return marker;
     }
 
     /** The text with which a message that is a call may also begin. */
-    Optional<String> unmarkedStart() {
+    public Optional<String> unmarkedStart() {
         return this == LLAMA ? Optional.of(CALL_START) : Optional.empty();
     }
 

@@ -1,7 +1,7 @@
-package computer.autonet.service.serve;
+package computer.autonet.ml.grammar;
 
-import static computer.autonet.service.serve.ReasoningMode.END_TAG;
-import static computer.autonet.service.serve.ReasoningMode.OPENINGS;
+import static computer.autonet.ml.grammar.ReasoningMode.END_TAG;
+import static computer.autonet.ml.grammar.ReasoningMode.OPENINGS;
 
 import computer.autonet.port.language.OutputGrammar;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Free reasoning before an answer that follows a grammar. A tool call that the model only considers is not constrained. */
-record ReasoningGrammar(ReasoningMode mode, OutputGrammar answer, boolean spellsTags) implements OutputGrammar {
+public record ReasoningGrammar(ReasoningMode mode, OutputGrammar answer, boolean spellsTags) implements OutputGrammar {
     /** Excludes no token. */
     static final OutputGrammar ANY_ANSWER = AnyText::new;
 
