@@ -48,6 +48,8 @@ import picocli.CommandLine.Parameters;
             "serve        SmolLM2-135M through serve beside llama.cpp; downloads it, so only if named",
             "int8         SmolLM2-1.7B with 8-bit weights beside llama.cpp: start, memory and speed;",
             "             needs a checkout, Linux and 8 GB of disk, so only if named",
+            "heads        predict with a reranker and a classifier beside ONNX Runtime, 200 rows per",
+            "             --seconds; needs a checkout and downloads them, so only if named",
             "federation   secure sums on Adult beside Flower's SecAgg+; needs the data, so only if named",
             "study        a federation's MLP and trees on six tables beside pooled LightGBM;",
             "             needs a checkout and the data, so only if named",
@@ -103,6 +105,7 @@ public final class BenchCommand implements Callable<Integer> {
                 new SettlementBenchmark(),
                 new ServingBenchmark(),
                 new Int8Benchmark(),
+                new HeadsBenchmark(),
                 new PythonBenchmark(Optional.ofNullable(baseline)),
                 new InstallBenchmark(),
                 new ProofsBenchmark(Optional.ofNullable(baseline)),
@@ -129,7 +132,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "NAME",
             arity = "0..*",
             description =
-                    "What to measure; default: all but batch, bounty, cloud, explain, federation, history, install, int8, proofs, python, scale, serve, settle and study.")
+                    "What to measure; default: all but batch, bounty, cloud, explain, federation, heads, history, install, int8, proofs, python, scale, serve, settle and study.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -258,6 +261,7 @@ public final class BenchCommand implements Callable<Integer> {
                             || benchmark instanceof InstallBenchmark
                             || benchmark instanceof ServingBenchmark
                             || benchmark instanceof Int8Benchmark
+                            || benchmark instanceof HeadsBenchmark
                             || benchmark instanceof SettlementBenchmark))
                     .toList();
         }
