@@ -3,8 +3,10 @@ package computer.autonet.cli.market;
 import computer.autonet.base.Hash;
 import computer.autonet.client.ModelDispersal;
 import computer.autonet.ml.inference.BaseFunctions;
+import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.CliContext;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code autonet model publish}: stores a pretrained base on a network. */
@@ -24,7 +27,7 @@ import picocli.CommandLine.Parameters;
         name = "publish",
         mixinStandardHelpOptions = true,
         description = {
-            "Store a pretrained language model or text encoder on the network, for anyone to read.",
+            "Store a pretrained language model, text encoder or image model on the network, for anyone to read.",
             "Run it beside the node; train and infer then upload none of its weights."
         },
         footer = "Example: autonet model publish HuggingFaceTB/SmolLM2-135M-Instruct --as owner")
@@ -43,6 +46,14 @@ public final class ModelPublishCommand implements Callable<Integer> {
     @Parameters(paramLabel = "NAME[@REVISION]", description = "A model on Hugging Face, or its folder.")
     String name = "";
 
+    @Option(
+            names = "--embed",
+            description = "Publish the function that gives an encoder's vectors, instead of its head's.")
+    boolean embed;
+
+    @Option(names = "--no-normalize", description = "Publish the function whose vectors keep their lengths.")
+    boolean keepLengths;
+
     public ModelPublishCommand(CliContext context) {
         this.context = context;
     }
@@ -53,7 +64,8 @@ public final class ModelPublishCommand implements Callable<Integer> {
         try (Session session = gateway.open(context.connector())) {
             // Fails before a long download if the gateway does not answer.
             var unused = session.await(session.client().network());
-            LocalFunction base = BaseFunctions.of(name, output::progress);
+            LocalFunction base = BaseFunctions.of(
+                    name, Quantization.NONE, new EncoderUse(embed, !keepLengths, false), output::progress);
             List<BlobRef> blobs = base.function().blobs().stream().distinct().toList();
             long size = blobs.stream().mapToLong(BlobRef::size).sum();
             try (var meter = ProgressMeter.start("stored", size, ProgressMeter.BYTES)) {

@@ -6,15 +6,17 @@ import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.model.FrozenBlobs;
 import computer.autonet.ml.model.bert.BaseEncoder;
 import computer.autonet.ml.model.bert.BertFamily;
+import computer.autonet.ml.model.bert.SentenceSettings;
 import computer.autonet.ml.model.vision.BaseBackbone;
 import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
+import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.training.BlobOrigin;
-import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
@@ -22,7 +24,6 @@ import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Describes pretrained models as functions. The same files give the same description on every machine (FUNC-01). */
@@ -47,13 +48,19 @@ public final class BaseFunctions {
                 : Optional.empty();
     }
 
-    /** A language model or a text encoder, by its Hugging Face name or folder. It is downloaded if necessary. */
+    /** A language model, a text encoder or an image model, by its Hugging Face name or folder. It is downloaded if necessary. */
     public static LocalFunction of(String nameOrFolder, Consumer<String> progress) {
         return of(nameOrFolder, Quantization.NONE, progress);
     }
 
     /** Each quantization gives another function on the same blobs. */
     public static LocalFunction of(String nameOrFolder, Quantization quantization, Consumer<String> progress) {
+        return of(nameOrFolder, quantization, EncoderUse.OWN_JOB, progress);
+    }
+
+    /** An encoder has one function for its head, and one for each kind of vector. They share the encoder's blobs. */
+    public static LocalFunction of(
+            String nameOrFolder, Quantization quantization, EncoderUse use, Consumer<String> progress) {
         if (PathNames.existing(nameOrFolder).filter(ModelFolder::holdsModel).isPresent()) {
             throw new DataException(
                     DataException.Reason.MODEL_UNSUPPORTED,
@@ -61,20 +68,39 @@ public final class BaseFunctions {
                     "name its project, or a Hugging Face model");
         }
         var hub = new ModelHub(System.getenv(), progress);
+        if (PretrainedHeads.isImageModel(nameOrFolder, hub)) {
+            quantization.requireSupport(false);
+            return local(PretrainedHeads.ofImages(nameOrFolder, use.embed(), hub, progress));
+        }
         if (!PretrainedModel.isEncoder(nameOrFolder, hub)) {
             PretrainedDecoder base = PretrainedDecoder.fetchForGeneration(nameOrFolder, quantization, hub);
+            PretrainedHeads.warnIfUnused(nameOrFolder, hub, progress);
             // The name has several spellings, and stays out of the description.
             SavedModel decoder =
                     LanguageModels.of(new PretrainedDecoder(base.folder(), "", base.shape()), quantization);
             return local(quantization.apply(decoder.manifest()), decoder.frozen(), decoder.preprocessing());
         }
         quantization.requireSupport(false);
-        var pretrained = new PretrainedModel(PretrainedModel.fetch(nameOrFolder, progress));
-        Map<String, byte[]> files = pretrained.textFiles();
-        Map<String, BlobRef> names = new TreeMap<>();
-        files.forEach((name, content) -> names.put(name, BlobRef.of(content)));
-        ModelFamily.Design encoder = BaseEncoder.read(pretrained.folder(), names);
-        return local(encoder.manifest(), encoder.frozen(), files);
+        var pretrained = new PretrainedModel(PretrainedModel.fetch(nameOrFolder, 0, hub));
+        Optional<SavedModel> withHead =
+                use.embed() ? Optional.empty() : PretrainedHeads.ofTexts(nameOrFolder, pretrained, hub, progress);
+        return withHead.map(BaseFunctions::local).orElseGet(() -> embeddings(pretrained, use, progress));
+    }
+
+    private static LocalFunction embeddings(PretrainedModel pretrained, EncoderUse use, Consumer<String> progress) {
+        SentenceSettings declared = SentenceSettings.read(pretrained.folder());
+        Map<String, byte[]> files = EmbeddingDefaults.of(declared).addTo(pretrained.textFiles());
+        ModelFamily.Design encoder =
+                BaseEncoder.read(pretrained.folder(), FrozenBlobs.of(files).references());
+        EmbeddingNotes.of(declared, use).forEach(progress);
+        return local(
+                use.normalize() ? encoder.manifest() : PretrainedHead.POOLING.apply(encoder.manifest()),
+                encoder.frozen(),
+                files);
+    }
+
+    private static LocalFunction local(SavedModel model) {
+        return local(model.manifest(), model.frozen(), model.preprocessing());
     }
 
     private static LocalFunction local(ModelManifest manifest, Map<String, byte[]> frozen, Map<String, byte[]> files) {

@@ -3,6 +3,7 @@ package computer.autonet.ml.inference;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
@@ -28,14 +29,20 @@ public record MarketModelLoader(ModelPredictor builtIn, int threads) implements 
     public static MarketModel open(ModelManifest manifest, Parameters parameters, BlobSource blobs, int threads) {
         return LanguageModels.generatesText(manifest)
                 ? languageModel(manifest, parameters, blobs, threads)
-                : new MarketPredictor(download(manifest, parameters, blobs), threads);
+                : predictor(download(manifest, parameters, blobs), threads);
     }
 
     /** The same for a model on this machine. */
     public static MarketModel open(SavedModel model, int threads) {
         return LanguageModels.generatesText(model.manifest())
                 ? new MarketGenerator(LanguageModels.open(model, threads))
-                : new MarketPredictor(model, threads);
+                : predictor(model, threads);
+    }
+
+    private static MarketModel predictor(SavedModel model, int threads) {
+        return PretrainedHead.of(model.manifest())
+                .map(head -> HeadPieces.open(head, model, threads))
+                .orElseGet(() -> new MarketPredictor(model, threads));
     }
 
     /** Opens a model that {@link LanguageModels#generatesText}, which needs no other engine. */

@@ -13,9 +13,11 @@ import computer.autonet.ml.data.text.TextTokenizer;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.Pieces;
+import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.InputBatch;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TagSets;
 import computer.autonet.port.training.TrainableModel;
@@ -40,11 +42,17 @@ final class MarketPredictor implements MarketModel {
     private final TrainableModel model;
     private final float[] parameters;
     private final Optional<SentenceEncoder> encoder;
+    private final boolean normalized;
 
     private @Nullable TextTokenizer tokenizer;
     private @Nullable SentenceTokenizer sentenceTokenizer;
 
     MarketPredictor(SavedModel saved, int threads) {
+        this(saved, threads, true);
+    }
+
+    private MarketPredictor(SavedModel saved, int threads, boolean normalized) {
+        this.normalized = normalized;
         schema = saved.manifest().schema();
         preprocessing = saved.preprocessing();
         labels = !preprocessing.containsKey(Preprocessing.FILE)
@@ -55,13 +63,20 @@ final class MarketPredictor implements MarketModel {
         encoder = SentenceEncoder.of(model, parameters);
     }
 
+    /** For a model with {@link PretrainedHead#POOLING}, whose embeddings keep their lengths. */
+    static MarketPredictor unnormalized(SavedModel saved, int threads) {
+        ModelManifest plain = saved.manifest().withoutSetting(PretrainedHead.SETTING);
+        return new MarketPredictor(
+                new SavedModel(plain, saved.frozen(), saved.preprocessing(), saved.parameters()), threads, false);
+    }
+
     @Override
     public Output answer(Bytes json, int maxUnits, BooleanSupplier cancelled) {
         if (Pieces.isPiece(json)) {
             Optional<Supplier<SentenceTokenizer>> reader = encoder.filter(
                             present -> preprocessing.containsKey(ModelHub.TOKENIZER))
                     .map(sentences -> () -> sentenceTokenizer(sentences.maxTokens()));
-            return new PredictedPieces(schema, model, parameters, reader).answer(json, maxUnits, cancelled);
+            return new PredictedPieces(schema, model, parameters, reader, normalized).answer(json, maxUnits, cancelled);
         }
         String raw = schema.input() instanceof ExampleSchema.Pixels
                 ? "images"
@@ -142,7 +157,7 @@ final class MarketPredictor implements MarketModel {
                                 "split it")))
                 .toList();
         int tokens = countTokens(sequences.stream());
-        return describe(sentences.embed(sequences, () -> {}), new ExampleSchema.Unlabelled(), List.of())
+        return describe(sentences.embed(sequences, normalized, () -> {}), new ExampleSchema.Unlabelled(), List.of())
                 .put("prompt_tokens", tokens);
     }
 

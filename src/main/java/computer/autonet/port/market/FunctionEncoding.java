@@ -16,11 +16,22 @@ import java.util.Optional;
 final class FunctionEncoding {
     private static final int MAGIC = 0x41464e31;
 
+    /** The version of the requests that a language model takes, if it is not the first. */
+    private static final String REQUESTS = "requests";
+
+    /** Precedes a model with one of {@link #LATER_SETTINGS}, so that release 0.5 declines it before it fetches or stakes anything. */
+    private static final byte LATER = 'N';
+
+    private static final List<String> LATER_SETTINGS = List.of(PretrainedHead.SETTING, REQUESTS);
+
     private FunctionEncoding() {}
 
     static byte[] write(MarketFunction function) {
         ByteBuffer out = ByteBuffer.allocate(MarketFunction.MAX_BYTES).putInt(MAGIC);
         if (function instanceof MarketFunction.Model model) {
+            if (LATER_SETTINGS.stream().anyMatch(model.manifest().settings()::containsKey)) {
+                out.put(LATER);
+            }
             model.trained()
                     .ifPresentOrElse(id -> out.put((byte) 'T').put(id.hash().toArray()), () -> out.put((byte) 'M'));
             out.put(model.manifest().toBytes());
@@ -42,7 +53,8 @@ final class FunctionEncoding {
             if (description.length > MarketFunction.MAX_BYTES || in.getInt() != MAGIC) {
                 throw unknown();
             }
-            MarketFunction function = switch (in.get()) {
+            byte letter = in.get();
+            MarketFunction function = switch (letter == LATER ? in.get() : letter) {
                 case 'M' -> new MarketFunction.Model(ModelManifest.parse(take(in, in.remaining())));
                 case 'T' -> {
                     var parameters = new BlobId(Hash.of(take(in, Hash.SIZE)));
@@ -53,12 +65,16 @@ final class FunctionEncoding {
                 case 'L' -> new MarketFunction.LogResolution();
                 default -> throw unknown();
             };
-            if (in.hasRemaining()) {
+            if (!Arrays.equals(write(function), description)) {
                 throw unknown();
             }
             if (function instanceof MarketFunction.Model model) {
-                // Throws for a quantization that only a later release can compute.
+                // Throws for a quantization or a head that only a later release can compute.
                 var unused = Quantization.of(model.manifest());
+                var unusedHead = PretrainedHead.of(model.manifest());
+                if (!model.manifest().settings().getOrDefault(REQUESTS, "2").equals("2")) {
+                    throw unknown();
+                }
             }
             return function;
         } catch (BufferUnderflowException | IllegalArgumentException | TrainingException e) {

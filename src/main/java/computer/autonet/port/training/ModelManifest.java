@@ -164,7 +164,8 @@ public record ModelManifest(
         return weighted ? withSetting(ROW_WEIGHTS, "1") : withoutSetting(ROW_WEIGHTS);
     }
 
-    ModelManifest withoutSetting(String name) {
+    /** The same model without that setting. */
+    public ModelManifest withoutSetting(String name) {
         Map<String, String> changed = new TreeMap<>(settings);
         changed.remove(name);
         return new ModelManifest(family, schema, changed, frozen, preprocessing, parameterCount, costPerExample);

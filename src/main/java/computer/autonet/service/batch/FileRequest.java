@@ -1,5 +1,7 @@
 package computer.autonet.service.batch;
 
+import computer.autonet.ml.inference.EncoderUse;
+import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelSpec;
@@ -14,7 +16,7 @@ import java.util.function.Consumer;
 /**
  * What to compute for a file, and where the result goes.
  *
- * @param embed whether to embed texts with a model that would otherwise classify them
+ * @param embed whether to give vectors with a model that would otherwise classify
  * @param builtIn how to read and show the inputs of a built-in network
  */
 public record FileRequest(
@@ -22,12 +24,31 @@ public record FileRequest(
         PredictionOutput output,
         boolean embed,
         PromptSettings prompts,
-        Optional<BuiltIn> builtIn) {
+        Optional<BuiltIn> builtIn,
+        EncoderSettings encoder) {
+    public FileRequest(
+            ModelFiles.InputFile input,
+            PredictionOutput output,
+            boolean embed,
+            PromptSettings prompts,
+            Optional<BuiltIn> builtIn) {
+        this(input, output, embed, prompts, builtIn, EncoderSettings.DEFAULTS);
+    }
+
     /** The inputs of a built-in network may name a data set, and its results are only printed. */
     public interface BuiltIn {
         Samples read(ModelSpec model);
 
         void show(Samples samples, List<float[]> probabilities, Report report);
+    }
+
+    public FileRequest withEncoder(EncoderSettings settings) {
+        return new FileRequest(input, output, embed, prompts, builtIn, settings);
+    }
+
+    /** What selects the function of a pretrained encoder. */
+    public EncoderUse use() {
+        return encoder.use(embed);
     }
 
     boolean keepGoing() {
@@ -39,10 +60,9 @@ public record FileRequest(
                 !model.generates() && !prompts.equals(PromptSettings.DEFAULTS),
                 "the model does not generate text",
                 "leave out the flags for language models");
-        refuseIf(
-                embed && (model.generates() || !(model.definition().schema().input() instanceof ExampleSchema.Tokens)),
-                "--embed needs a text encoder",
-                "leave it out");
+        Optional<PretrainedHead> head = model.head().filter(kind -> kind != PretrainedHead.POOLING);
+        boolean embedsTexts = head.isEmpty() && !model.generates() && (embed || model.isBase());
+        requireEncoderSettings(model, head, embedsTexts);
         if (model.definition() instanceof ModelSpec spec) {
             refuseIf(
                     builtIn.isEmpty() || keepGoing(),
@@ -50,19 +70,54 @@ public record FileRequest(
                     "use the command infer, without --keep-going");
             return new BuiltInTask(spec, builtIn.orElseThrow());
         }
-        if (!model.generates() && !model.isBase() && !embed) {
+        if (head.map(PretrainedHead.IMAGE::equals).orElse(!model.generates() && !embedsTexts)) {
             return new PredictionTask(model, this, progress);
         }
         refuseIf(
                 !model.generates() && !model.takesPieces(),
                 "this market's terms are too old for --embed",
                 "name the project with --model instead of --market");
-        refuseIf(output.probabilities(), "--probabilities needs a model that predicts classes", "leave it out");
+        refuseIf(
+                output.probabilities() && !head.equals(Optional.of(PretrainedHead.SEQUENCE)),
+                "--probabilities needs a model that predicts classes",
+                "leave it out");
         refuseIf(
                 input.decimalComma().isPresent() || input.dateOrder().isPresent(),
                 "--decimal and --date-order do not apply to texts",
                 "leave them out");
+        refuseIf(head.isPresent(), "a file cannot be run through a text head", "add --embed");
         return new TextTask(model, this, progress);
+    }
+
+    /** A market or a published id names one function, which the settings cannot change. */
+    private void requireEncoderSettings(JobModel model, Optional<PretrainedHead> head, boolean embedsTexts) {
+        ExampleSchema schema = model.definition().schema();
+        refuseIf(
+                embed && head.isPresent() && !schema.learnsEmbeddings(),
+                "this function computes the model's head, and gives no vectors",
+                "for --embed, give --model the model's name or folder");
+        refuseIf(
+                embed && head.isEmpty() && (model.generates() || !(schema.input() instanceof ExampleSchema.Tokens)),
+                "--embed needs a text encoder",
+                "leave it out");
+        refuseIf(
+                encoder.query().isPresent() && !head.equals(Optional.of(PretrainedHead.SEQUENCE)),
+                "--query needs a pretrained reranker or text classifier",
+                "leave it out");
+        refuseIf(
+                encoder.shapesVectors() && !embedsTexts,
+                "--prefix, --dimensions and --no-normalize apply only to the vectors of texts",
+                model.generates() || !(schema.input() instanceof ExampleSchema.Tokens)
+                        ? "leave them out"
+                        : "add --embed, or leave them out");
+        refuseIf(
+                embedsTexts && encoder.normalize() == model.head().isPresent(),
+                encoder.normalize()
+                        ? "this function does not normalize its vectors"
+                        : "this model or function gives only vectors of length 1",
+                encoder.normalize()
+                        ? "add --no-normalize"
+                        : "for --no-normalize, give a pretrained encoder's name or folder");
     }
 
     static void refuseIf(boolean condition, String problem, String remedy) {

@@ -1,5 +1,6 @@
 package computer.autonet.service.batch;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.CodedException;
 import computer.autonet.base.Hash;
@@ -7,12 +8,14 @@ import computer.autonet.engine.batch.PieceFormat;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.inference.BaseFunctions;
+import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.inference.MarketModelLoader;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.DataFileException;
 import computer.autonet.port.training.ExampleSchema;
@@ -53,8 +56,14 @@ public record JobModel(
         Supplier<MarketModel> local) {
     /** A trained model's folder or archive, or a pretrained base by its name or folder. */
     public static JobModel local(Path source, Quantization quantization, int threads, Consumer<String> progress) {
+        return local(source, quantization, EncoderUse.OWN_JOB, threads, progress);
+    }
+
+    /** The same, with the function that {@code use} selects if it is a pretrained encoder. */
+    public static JobModel local(
+            Path source, Quantization quantization, EncoderUse use, int threads, Consumer<String> progress) {
         if (namesBase(source)) {
-            return of(base(source, quantization, progress), false, 0, threads);
+            return of(base(source, quantization, use, progress), false, 0, threads);
         }
         SavedModel saved = quantization.apply(ModelFolder.read(source));
         return new JobModel(
@@ -69,9 +78,10 @@ public record JobModel(
     }
 
     /** A name that the Hub cannot supply may be a mistyped folder, and fails with that code. */
-    private static LocalFunction base(Path source, Quantization quantization, Consumer<String> progress) {
+    private static LocalFunction base(
+            Path source, Quantization quantization, EncoderUse use, Consumer<String> progress) {
         try {
-            return BaseFunctions.of(source.toString(), quantization, progress);
+            return BaseFunctions.of(source.toString(), quantization, use, progress);
         } catch (DataFileException hub) {
             if (Files.notExists(source) && !hub.code().equals("MODEL_UNSUPPORTED")) {
                 try {
@@ -98,7 +108,8 @@ public record JobModel(
         }
         try {
             byte[] config = BoundedInput.read(source.resolve(ModelHub.CONFIG), 1 << 20, "a config");
-            return MarketJson.read(Bytes.of(config)).has("model_type") && !ModelFolder.holdsModel(source);
+            JsonNode json = MarketJson.read(Bytes.of(config));
+            return (json.has("model_type") || json.has("pretrained_cfg")) && !ModelFolder.holdsModel(source);
         } catch (IOException e) {
             // The reader of trained models explains what is missing.
             return false;
@@ -144,6 +155,11 @@ public record JobModel(
 
     boolean generates() {
         return definition.schema().target() instanceof ExampleSchema.NextToken;
+    }
+
+    /** Empty for a trained model, a language model, and an encoder that gives unit-length vectors. */
+    Optional<PretrainedHead> head() {
+        return definition instanceof ModelManifest manifest ? PretrainedHead.of(manifest) : Optional.empty();
     }
 
     boolean isBase() {

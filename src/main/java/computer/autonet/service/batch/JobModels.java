@@ -9,6 +9,7 @@ import computer.autonet.client.market.MarketMembers;
 import computer.autonet.codec.Ids;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.ml.inference.BaseFunctions;
+import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.inference.MarketModelLoader;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.market.LocalFunction;
@@ -41,7 +42,12 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
      * @param quantization must be that of a market or a description that has one (LLAMA-10)
      */
     public JobModel find(Optional<String> name, int round, Quantization quantization) {
-        JobModel model = name.map(text -> named(text, round, quantization))
+        return find(name, round, quantization, EncoderUse.OWN_JOB);
+    }
+
+    /** The same, with the function that {@code use} selects if it names a pretrained encoder. */
+    public JobModel find(Optional<String> name, int round, Quantization quantization, EncoderUse use) {
+        JobModel model = name.map(text -> named(text, round, quantization, use))
                 .orElseGet(() -> soldAt(
                         JobMarkets.find(session(), purchase.order().market().orElseThrow()), round));
         FileRequest.refuseIf(round != 0 && model.round() == 0, "--round needs a project", "leave it out");
@@ -57,11 +63,11 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
         return purchase.session();
     }
 
-    private JobModel named(String name, int round, Quantization quantization) {
+    private JobModel named(String name, int round, Quantization quantization, EncoderUse use) {
         session().require(RulesFeature.FUNCTION_MARKETS);
         if (!name.matches("project:.*|[0-9a-f]{4,64}")
                 || PathNames.existing(name).isPresent()) {
-            return JobModel.of(BaseFunctions.of(name, quantization, purchase.progress()), false, 0, threads);
+            return JobModel.of(BaseFunctions.of(name, quantization, use, purchase.progress()), false, 0, threads);
         }
         if (name.matches("[0-9a-f]{64}")
                 && session()

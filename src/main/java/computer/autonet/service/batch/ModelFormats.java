@@ -10,6 +10,7 @@ import computer.autonet.engine.batch.PieceFormat;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.Pieces;
+import computer.autonet.port.market.TokenRows;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelDefinition;
@@ -51,6 +52,10 @@ final class ModelFormats {
 
     static PieceFormat embeddings() {
         return framed(FIRST_TEXTS, output -> PieceRows.embedding(output).isPresent());
+    }
+
+    static PieceFormat tokenLabels(int classes) {
+        return framed(FIRST_TEXTS, output -> TokenRows.labels(output, classes).isPresent());
     }
 
     /** Results are {@link PieceRows#floats} in either format. */

@@ -30,11 +30,12 @@ final class ApiRoutes {
     static final String COMPLETIONS = "/v1/completions";
     static final String RESPONSES = "/v1/responses";
     static final String EMBEDDINGS = "/v1/embeddings";
+    static final String RERANK = "/v1/rerank";
     static final String PREDICT = "/v1/predict";
     static final int MAX_BODY_BYTES = 8 << 20;
 
     private static final String MODELS = "/v1/models";
-    private static final List<String> POST_PATHS = List.of(CHAT, COMPLETIONS, RESPONSES, EMBEDDINGS, PREDICT);
+    private static final List<String> POST_PATHS = List.of(CHAT, COMPLETIONS, RESPONSES, EMBEDDINGS, RERANK, PREDICT);
     private static final Pattern FILE_TYPE =
             Pattern.compile("image/.*|text/(csv|tab-separated-values)|application/(x-ndjson|jsonl)");
     private static final Duration BODY_TIMEOUT = Duration.ofMinutes(1);
@@ -118,6 +119,7 @@ final class ApiRoutes {
         switch (path) {
             case PREDICT -> predictions(model, responder).answerJson(fields);
             case EMBEDDINGS -> EmbeddingEndpoint.answer(model, fields, responder);
+            case RERANK -> model.require(model.reranker()).rerank(model.name(), fields, responder);
             case RESPONSES -> ResponsesEndpoint.answer(model, fields, responses, responder);
             default -> CompletionEndpoint.answer(model, path.equals(CHAT), fields, responder);
         }

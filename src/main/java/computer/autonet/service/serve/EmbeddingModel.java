@@ -1,5 +1,6 @@
 package computer.autonet.service.serve;
 
+import computer.autonet.ml.inference.EmbeddingDefaults;
 import java.util.List;
 
 /** A text encoder behind {@code /v1/embeddings}. */
@@ -9,6 +10,14 @@ interface EmbeddingModel extends AutoCloseable {
 
     /** {@code beforeBatch} may throw to cancel the rest. */
     Result embed(List<String> texts, Runnable beforeBatch);
+
+    /** The length of a vector. */
+    int width();
+
+    /** What the endpoint applies to the texts and their vectors. */
+    default EmbeddingDefaults defaults() {
+        return EmbeddingDefaults.NONE;
+    }
 
     @Override
     default void close() {}

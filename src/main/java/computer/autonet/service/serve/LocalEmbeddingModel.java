@@ -1,6 +1,7 @@
 package computer.autonet.service.serve;
 
 import computer.autonet.ml.data.text.SentenceTokenizer;
+import computer.autonet.ml.inference.EmbeddingDefaults;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import java.util.List;
 import java.util.Map;
@@ -10,19 +11,31 @@ final class LocalEmbeddingModel implements EmbeddingModel {
     private final SentenceEncoder encoder;
     private final Object modelLock;
     private final SentenceTokenizer tokenizer;
+    private final EmbeddingDefaults defaults;
 
     /** {@code modelLock} guards the encoder's weights, which a classifier may share. */
     LocalEmbeddingModel(SentenceEncoder encoder, Map<String, byte[]> preprocessing, Object modelLock) {
         this.encoder = encoder;
         this.modelLock = modelLock;
         this.tokenizer = new SentenceTokenizer(preprocessing, encoder.maxTokens());
+        this.defaults = EmbeddingDefaults.from(preprocessing);
+    }
+
+    @Override
+    public int width() {
+        return encoder.width();
+    }
+
+    @Override
+    public EmbeddingDefaults defaults() {
+        return defaults;
     }
 
     @Override
     public Result embed(List<String> texts, Runnable beforeBatch) {
         List<int[]> sequences = texts.stream().map(tokenizer::encode).toList();
-        if (sequences.stream().anyMatch(ids -> ids.length == 0)) {
-            throw ApiError.invalid("input", "a text with at least one token");
+        if (!sequences.stream().allMatch(encoder::reads)) {
+            throw ApiError.invalid("input", "a text with at least one token, and none outside the model's vocabulary");
         }
         synchronized (modelLock) {
             return new Result(

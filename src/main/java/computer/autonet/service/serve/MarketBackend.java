@@ -63,7 +63,10 @@ public record MarketBackend(MarketBuyer buyer, int round, Optional<Amount> maxPr
                 name,
                 Optional.empty(),
                 embeds
-                        ? Optional.of(new PaidEmbeddingModel(this, Backbones.tokenLimit(Backbones.of(manifest))))
+                        ? Optional.of(new PaidEmbeddingModel(
+                                this,
+                                Backbones.tokenLimit(Backbones.of(manifest)),
+                                Backbones.of(manifest).width()))
                         : Optional.empty(),
                 Optional.of(PredictionModel.of(predictor)));
     }

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  *
  * @param tokenLimit the most tokens that the model reads of a text
  */
-record PaidEmbeddingModel(MarketBackend market, int tokenLimit) implements EmbeddingModel {
+record PaidEmbeddingModel(MarketBackend market, int tokenLimit, int width) implements EmbeddingModel {
     private static final int MAX_SPECIAL_TOKENS = 8;
 
     @Override

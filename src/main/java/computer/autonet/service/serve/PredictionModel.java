@@ -82,11 +82,11 @@ record PredictionModel(
     }
 
     /** Compression does not raise the limit on a request's size. */
-    private static ModelFiles.InputFile body(Path path) {
+    static ModelFiles.InputFile body(Path path) {
         return ModelFiles.InputFile.of(path, Optional.of((long) ApiRoutes.MAX_BODY_BYTES));
     }
 
-    private static void requireBounded(int inputs) {
+    static void requireBounded(int inputs) {
         if (inputs > MAX_INPUTS) {
             throw ApiError.invalid("input", "at most " + MAX_INPUTS + " rows");
         }

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 /**
  * An open model, with the name by which requests select it.
  *
+ * @param textHead of a pretrained reranker or text classifier
  * @param ignoresOptionalTools whether a model that cannot call tools answers a chat that merely offers some
  */
 public record ServedModel(
@@ -14,6 +15,7 @@ public record ServedModel(
         Optional<CompletionModel> generator,
         Optional<EmbeddingModel> embeddings,
         Optional<PredictionModel> predictions,
+        Optional<ServedTextHead> textHead,
         boolean ignoresOptionalTools)
         implements AutoCloseable {
     public ServedModel(
@@ -21,7 +23,7 @@ public record ServedModel(
             Optional<CompletionModel> generator,
             Optional<EmbeddingModel> embeddings,
             Optional<PredictionModel> predictions) {
-        this(name, generator, embeddings, predictions, false);
+        this(name, generator, embeddings, predictions, Optional.empty(), false);
     }
 
     static ServedModel of(String name, CompletionModel generator) {
@@ -33,7 +35,7 @@ public record ServedModel(
     }
 
     public ServedModel ignoringOptionalTools() {
-        return new ServedModel(name, generator, embeddings, predictions, true);
+        return new ServedModel(name, generator, embeddings, predictions, textHead, true);
     }
 
     /** The paths at which it answers. */
@@ -43,9 +45,14 @@ public record ServedModel(
                         generator.map(any -> ApiRoutes.COMPLETIONS),
                         generator.filter(CompletionModel::hasChatTemplate).map(any -> ApiRoutes.RESPONSES),
                         embeddings.map(any -> ApiRoutes.EMBEDDINGS),
+                        reranker().map(any -> ApiRoutes.RERANK),
                         predictions.map(any -> ApiRoutes.PREDICT))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    Optional<ServedTextHead> reranker() {
+        return textHead.filter(ServedTextHead::reranks);
     }
 
     <T> T require(Optional<T> capability) {
@@ -61,5 +68,6 @@ public record ServedModel(
     public void close() {
         generator.ifPresent(CompletionModel::close);
         embeddings.ifPresent(EmbeddingModel::close);
+        textHead.ifPresent(ServedTextHead::close);
     }
 }

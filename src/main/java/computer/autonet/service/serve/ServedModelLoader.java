@@ -3,9 +3,16 @@ package computer.autonet.service.serve;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.inference.EmbeddingDefaults;
+import computer.autonet.ml.inference.EmbeddingNotes;
+import computer.autonet.ml.inference.PretrainedHeads;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.bert.SentenceEncoder;
+import computer.autonet.ml.model.bert.SentenceSettings;
+import computer.autonet.ml.model.bert.TextHeadModel;
+import computer.autonet.ml.model.vision.ImageHeadModel;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelPredictor;
@@ -15,6 +22,7 @@ import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -31,16 +39,59 @@ public record ServedModelLoader(int threads, Quantization quantization, Consumer
         if (!hubName && (ModelFolder.holdsModel(folder) || !Files.exists(folder.resolve(ModelHub.CONFIG)))) {
             return open(name, ModelFolder.read(folder));
         }
-        if (!PretrainedModel.isEncoder(source, new ModelHub(System.getenv(), progress))) {
+        var hub = new ModelHub(System.getenv(), progress);
+        if (PretrainedHeads.isImageModel(source, hub)) {
+            return images(name, PretrainedHeads.ofImages(source, false, hub, progress));
+        }
+        if (!PretrainedModel.isEncoder(source, hub)) {
+            PretrainedHeads.warnIfUnused(source, hub, progress);
             return open(name, LanguageModels.load(source, quantization, progress));
         }
-        var pretrained = new PretrainedModel(PretrainedModel.fetch(source, progress));
+        var pretrained = new PretrainedModel(PretrainedModel.fetch(source, 0, hub));
+        return PretrainedHeads.ofTexts(source, pretrained, hub, progress)
+                .map(saved -> withHead(name, saved, pretrained))
+                .orElseGet(() -> embeddings(name, pretrained));
+    }
+
+    private ServedModel images(String name, SavedModel saved) {
+        var model = new ImageHeadModel(saved.manifest(), saved.frozen(), threads);
+        return ServedModel.of(
+                name, PredictionModel.of(new Predictor(saved.manifest(), saved.preprocessing(), inputs -> {
+                    synchronized (model) {
+                        return model.predict(inputs, () -> {}).toArray(float[][]::new);
+                    }
+                })));
+    }
+
+    private ServedModel embeddings(String name, PretrainedModel pretrained) {
         SentenceEncoder encoder = SentenceEncoder.pretrained(pretrained.folder(), threads);
+        SentenceSettings declared = SentenceSettings.read(pretrained.folder());
+        EmbeddingNotes.forServer(declared).forEach(progress);
+        Map<String, byte[]> files = EmbeddingDefaults.of(declared).addTo(pretrained.textFiles());
         return new ServedModel(
                 name,
                 Optional.empty(),
-                Optional.of(new LocalEmbeddingModel(encoder, pretrained.textFiles(), encoder)),
+                Optional.of(new LocalEmbeddingModel(encoder, files, encoder)),
                 Optional.empty());
+    }
+
+    /** The encoder under the head embeds as well. */
+    private ServedModel withHead(String name, SavedModel saved, PretrainedModel pretrained) {
+        var model = new TextHeadModel(saved.manifest(), saved.frozen(), threads);
+        Optional<ServedTextHead> head = PretrainedHead.of(saved.manifest())
+                .filter(PretrainedHead.SEQUENCE::equals)
+                .map(kind -> new ServedTextHead(saved, model));
+        if (head.isEmpty()) {
+            progress.accept("warning: the token classification head of " + name
+                    + " is not served, only its encoder's vectors; predict tags entities");
+        }
+        return new ServedModel(
+                name,
+                Optional.empty(),
+                Optional.of(new LocalEmbeddingModel(model.embeddings(), pretrained.textFiles(), model)),
+                head.map(ServedTextHead::predictions),
+                head,
+                false);
     }
 
     /** Downloads a project's model, so that requests never wait for a node's training thread. */

@@ -34,6 +34,7 @@ import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.model.bert.TinyHeads;
 import computer.autonet.ml.tensor.CpuFeatures;
 import computer.autonet.port.Evaluators;
 import computer.autonet.port.market.FunctionRuntime;
@@ -43,6 +44,7 @@ import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.Pieces;
 import computer.autonet.port.market.ProgramLogs;
+import computer.autonet.port.market.TokenRows;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Quantization;
@@ -263,6 +265,40 @@ class ComputeMarketTest {
         assertThat(stake.equals(STAKE)).isEqualTo(used == Quantization.INT8);
         assertThat(((TrialState.Opened) network.state(trials.get(0))).ruling())
                 .isEqualTo((used == Quantization.INT8 ? ChallengeOutcome.STANDS : ChallengeOutcome.FALSE).ruling());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, true"})
+    void func07AProviderThatChangesTheLastBitOfAScoreIsConvicted(
+            int flippedBits, boolean convicted, @TempDir Path folder) throws IOException {
+        enlistJurors();
+        MarketClient market = market(BaseFunctions.of(TinyHeads.reranker(folder).toString(), note -> {}));
+        MarketModel.Loader honest =
+                (sold, parameters, blobs) -> MarketModelLoader.open((ModelManifest) sold, parameters, blobs, 1);
+        loader = (sold, parameters, blobs) -> {
+            MarketModel model = honest.load(sold, parameters, blobs);
+            return (request, units, cancelled) -> {
+                byte[] bytes = model.answer(request, units, cancelled).bytes().toArray();
+                bytes[bytes.length - 1] ^= (byte) flippedBits;
+                return new MarketModel.Output(Bytes.of(bytes), units);
+            };
+        };
+        serve(market, CHEAP, "0.001");
+        Bytes piece = Pieces.request(List.of(new TokenRows.Input(new int[] {2, 4, 3, 5, 6, 3}, 3).toBytes()));
+        PaidAnswer answer = MarketBuyer.open(market, BUYER, Amount.ofTokens(1)).ask(piece.toArray(), 1);
+        assertThat(PieceRows.floats(Pieces.results(answer.output(), 1)
+                                .orElseThrow()
+                                .get(0)
+                                .bytes())
+                        .orElseThrow())
+                .hasSize(1);
+
+        loader = honest;
+        Amount stake = stakeAfterTrial(market, answer.request());
+
+        assertThat(stake.covers(STAKE)).isEqualTo(!convicted);
+        assertThat(((TrialState.Opened) network.state(trials.get(0))).ruling())
+                .isEqualTo((convicted ? ChallengeOutcome.FALSE : ChallengeOutcome.STANDS).ruling());
     }
 
     private void enlistJurors() {

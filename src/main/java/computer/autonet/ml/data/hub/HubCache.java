@@ -2,6 +2,7 @@ package computer.autonet.ml.data.hub;
 
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.Cancellation;
+import computer.autonet.ml.data.text.WordPieceVocabulary;
 import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.llama.DecoderCheckpoint;
 import computer.autonet.ml.model.vision.ImageProcessor;
@@ -69,6 +70,7 @@ record HubCache(Path folder, Optional<Path> snapshot) {
         Predicate<String> has = name -> Files.isRegularFile(snapshot.resolve(name));
         return has.test(ModelHub.CONFIG)
                 && (has.test(ModelHub.TOKENIZER)
+                        || has.test(WordPieceVocabulary.FILE)
                         || has.test(ImageProcessor.FILE)
                         || ConfigFile.read(snapshot.resolve(ModelHub.CONFIG)).has("pretrained_cfg"));
     }

@@ -1,8 +1,11 @@
 package computer.autonet.ml.data.hub;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import computer.autonet.ml.data.text.SentenceTokenizer;
+import computer.autonet.ml.data.text.WordPieceVocabulary;
 import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.bert.Backbones;
 import computer.autonet.ml.model.bert.BertConfig;
@@ -32,6 +35,7 @@ public record PretrainedModel(Path folder) {
 
     private static final String TOKENIZER_CONFIG = "tokenizer_config.json";
     private static final long MAX_CONFIG_BYTES = 4 << 20;
+    private static final long MAX_TOKENIZER_BYTES = 48 << 20;
     private static final int SHORTEST_TEXT = 2;
 
     /** The folder of a model, which is downloaded if necessary. Its architecture and size are checked before its weights are fetched. */
@@ -44,7 +48,7 @@ public record PretrainedModel(Path folder) {
         Path config = hub.file(nameOrFolder, ModelHub.CONFIG);
         boolean decoder = isPooledDecoder(nameOrFolder, hub);
         Backbones.describe(config.resolveSibling("")).requireRoom(SHORTEST_TEXT, loraRank);
-        hub.file(nameOrFolder, ModelHub.TOKENIZER);
+        fetchTokenizer(nameOrFolder, hub);
         if (hub.optionalFile(nameOrFolder, SentenceModules.MODULES, MAX_CONFIG_BYTES)
                 .isPresent()) {
             for (String name : List.of(
@@ -58,6 +62,28 @@ public record PretrainedModel(Path folder) {
             hub.file(nameOrFolder, ModelHub.WEIGHTS);
         }
         return config.resolveSibling("");
+    }
+
+    /** A model without a tokenizer.json may have BERT's vocab.txt. */
+    private static void fetchTokenizer(String nameOrFolder, ModelHub hub) {
+        if (hub.optionalFile(nameOrFolder, ModelHub.TOKENIZER, MAX_TOKENIZER_BYTES)
+                        .isEmpty()
+                && hub.optionalFile(nameOrFolder, WordPieceVocabulary.FILE, MAX_TOKENIZER_BYTES)
+                        .isPresent()) {
+            for (String name : List.of(TOKENIZER_CONFIG, WordPieceVocabulary.ADDED_TOKENS)) {
+                var unused = hub.optionalFile(nameOrFolder, name, MAX_CONFIG_BYTES);
+            }
+        } else {
+            hub.file(nameOrFolder, ModelHub.TOKENIZER);
+        }
+    }
+
+    /** The longest input that the model's tokenizer declares. */
+    public static int tokenizerLimit(String nameOrFolder, ModelHub hub) {
+        double limit = hub.optionalFile(nameOrFolder, TOKENIZER_CONFIG, MAX_CONFIG_BYTES)
+                .map(file -> ConfigFile.read(file).path("model_max_length").asDouble())
+                .orElse(0.0);
+        return limit >= 1 ? (int) limit : Integer.MAX_VALUE;
     }
 
     /** Whether a model embeds texts instead of generating them. Only for a pooled decoder are the weights fetched, because they decide. */
@@ -111,8 +137,16 @@ public record PretrainedModel(Path folder) {
                 : DEFAULT;
     }
 
-    /** The content of tokenizer.json. */
+    /** The content of tokenizer.json, or else the same for the model's vocab.txt. */
     public byte[] tokenizer() {
+        Path vocabulary = folder.resolve(WordPieceVocabulary.FILE);
+        if (Files.notExists(folder.resolve(ModelHub.TOKENIZER)) && Files.exists(vocabulary)) {
+            return WordPieceVocabulary.toTokenizer(
+                    new String(read(vocabulary), UTF_8),
+                    optionalConfig(TOKENIZER_CONFIG),
+                    optionalConfig(WordPieceVocabulary.ADDED_TOKENS),
+                    optionalConfig(ModelHub.CONFIG).path("model_type").asText());
+        }
         return read(folder.resolve(ModelHub.TOKENIZER));
     }
 

@@ -70,11 +70,28 @@ public final class SentenceTokenizer implements AutoCloseable {
 
     /** Truncates a long text. */
     public int[] encode(String text) {
-        String stripped = configured ? text.strip() : text;
-        int end = Math.min(stripped.length(), MAX_CHARS_PER_TOKEN * maxTokens);
-        boolean splitsPair = end < stripped.length() && Character.isLowSurrogate(stripped.charAt(end));
-        String kept = stripped.substring(0, splitsPair ? end - 1 : end);
-        return tokenizer.encode(lowerCase ? kept.toLowerCase(Locale.ROOT) : kept);
+        return tokenizer.encode(prepare(text));
+    }
+
+    /** The part of a text that is tokenized, stripped and lower-cased if the model's settings say so. */
+    String prepare(String text) {
+        String kept = clip(configured ? text.strip() : text);
+        return lowerCase ? kept.toLowerCase(Locale.ROOT) : kept;
+    }
+
+    /** Whether {@link #prepare} drops the end of the text. */
+    boolean clips(String text) {
+        return (configured ? text.strip() : text).length() > MAX_CHARS_PER_TOKEN * maxTokens;
+    }
+
+    TextTokenizer tokenizer() {
+        return tokenizer;
+    }
+
+    private String clip(String text) {
+        int end = Math.min(text.length(), MAX_CHARS_PER_TOKEN * maxTokens);
+        boolean splitsPair = end < text.length() && Character.isLowSurrogate(text.charAt(end));
+        return text.substring(0, splitsPair ? end - 1 : end);
     }
 
     /** Truncates only if the model declares its length; otherwise a long text gives nothing. A market's answers are fixed to this. */

@@ -107,6 +107,15 @@ public final class TextTokenizer implements AutoCloseable {
         }
     }
 
+    /** If the pair is too long, the longer text is cut first. */
+    Encoding encoding(String first, String second) {
+        try {
+            return tokenizer.encode(first, second);
+        } catch (RuntimeException e) {
+            throw unusable(e);
+        }
+    }
+
     static DataException unusable(Exception cause) {
         return new DataException(
                 Reason.MODEL_MALFORMED,

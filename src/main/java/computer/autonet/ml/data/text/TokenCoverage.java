@@ -68,14 +68,24 @@ public final class TokenCoverage {
         if (encoding.exceedMaxLength()) {
             onTruncation.run();
         }
-        int[] ids = TextTokenizer.ids(encoding);
+        add(text, encoding);
+        return TextTokenizer.ids(encoding);
+    }
+
+    /** Counts a text. Returns whether most of its tokens are unknown, or it is read letter by letter. */
+    boolean add(String text, Encoding encoding) {
+        long[] ids = encoding.getIds();
+        int unknownHere = 0;
         for (int i = 0; i < ids.length; i++) {
-            unknown += ids[i] == unknownId || encoding.getTokens()[i].equals(unknownToken) ? 1 : 0;
+            unknownHere += ids[i] == unknownId || encoding.getTokens()[i].equals(unknownToken) ? 1 : 0;
         }
-        tokens += ordinaryTokens(encoding);
+        long ordinary = ordinaryTokens(encoding);
+        boolean byLetter = isSpelledOut(text);
+        unknown += unknownHere;
+        tokens += ordinary;
         texts++;
-        spelledOut += isSpelledOut(text) ? 1 : 0;
-        return ids;
+        spelledOut += byLetter ? 1 : 0;
+        return byLetter || 2L * unknownHere > ordinary;
     }
 
     private static long ordinaryTokens(Encoding encoding) {

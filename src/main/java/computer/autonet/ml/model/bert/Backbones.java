@@ -67,4 +67,9 @@ public final class Backbones {
     public static int tokenLimit(TextBackbone backbone) {
         return isClassic(backbone) ? CLASSIC_TOKENS : InputBatch.MAX_TOKENS;
     }
+
+    /** The longest sequence that is embedded or given to a pretrained head. */
+    public static int maxTokens(TextBackbone backbone) {
+        return Math.min(backbone.positions(), tokenLimit(backbone));
+    }
 }

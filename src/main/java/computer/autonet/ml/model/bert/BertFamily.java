@@ -169,7 +169,7 @@ public final class BertFamily extends CpuFamily {
     }
 
     /** Checks the texts against the encoder, and an estimate of the encoder's peak memory against the heap. */
-    private static void requireFits(TextBackbone shape, ExampleSchema.Tokens tokens, int loraRank) {
+    static void requireFits(TextBackbone shape, ExampleSchema.Tokens tokens, int loraRank) {
         if (tokens.vocabulary() > shape.vocabulary() || tokens.maxLength() > shape.positions()) {
             throw new TrainingException(
                     Reason.RECIPE_INVALID,

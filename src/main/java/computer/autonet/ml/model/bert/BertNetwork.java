@@ -113,10 +113,7 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
     }
 
     private <T> float[] pass(Ops<T> ops, List<int[]> sequences) {
-        Function<String, T> noAdapters = name -> {
-            throw new IllegalStateException("a frozen encoder has no adapter " + name);
-        };
-        return ops.values(encoder.encode(ops, noAdapters, sequences));
+        return ops.values(encoder.encode(ops, SentenceEncoder.noAdapters(), sequences));
     }
 
     private FloatMatrix cached(Ops<?> ops, EncodedExamples examples, int[] indices, List<int[]> sequences) {

@@ -22,9 +22,13 @@ record PooledEncoder(TextBackbone backbone, TextBackbone.Layers layers, int lora
     private static final float EPSILON = 1e-12f;
 
     PooledEncoder(TextBackbone backbone, FrozenWeights frozen, int loraRank, Pooling pooling) {
+        this(backbone, backbone.declare(frozen, loraRank), loraRank, pooling);
+    }
+
+    PooledEncoder(TextBackbone backbone, TextBackbone.Layers layers, int loraRank, Pooling pooling) {
         this(
                 backbone,
-                backbone.declare(frozen, loraRank),
+                layers,
                 loraRank,
                 pooling,
                 FloatMatrix.filled(1, backbone.width(), (float) (LENGTH / Math.sqrt(backbone.width())))
@@ -33,8 +37,13 @@ record PooledEncoder(TextBackbone backbone, TextBackbone.Layers layers, int lora
 
     /** One embedding per sequence of token ids. */
     <T> T encode(Ops<T> ops, Function<String, T> adapters, List<int[]> sequences) {
-        PackedSequences batch = PackedSequences.of(sequences);
-        T pooled = pooling.apply(ops, layers.states(ops, adapters, batch), batch.lengths());
+        T pooled = pool(ops, adapters, sequences);
         return Backbones.isClassic(backbone) ? pooled : ops.decoder().rmsNorm(pooled, gain, EPSILON);
+    }
+
+    /** The same with the lengths that the backbone gives. */
+    <T> T pool(Ops<T> ops, Function<String, T> adapters, List<int[]> sequences) {
+        PackedSequences batch = PackedSequences.of(sequences);
+        return pooling.apply(ops, layers.states(ops, adapters, batch), batch.lengths());
     }
 }

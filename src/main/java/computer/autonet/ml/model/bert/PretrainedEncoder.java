@@ -2,6 +2,7 @@ package computer.autonet.ml.model.bert;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.model.ConfigFile;
+import computer.autonet.ml.model.DeclaredHead;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingException.Reason;
@@ -103,6 +104,24 @@ final class PretrainedEncoder {
                 config.tokenTypes() == 0 ? new float[shape[1]] : rows(name, config.tokenTypes(), 0, 1);
             default -> file.tensor(storedName(name), shape).values();
         };
+    }
+
+    BertConfig config() {
+        return config;
+    }
+
+    /** The type embedding of a pair's second text. A model with fewer than two types treats both texts alike. */
+    float[] secondTokenType() {
+        return config.tokenTypes() < 2
+                ? read(EncoderShape.TOKEN_TYPE, new int[] {1, shape().width()})
+                : rows(EncoderShape.TOKEN_TYPE, config.tokenTypes(), 1, 1);
+    }
+
+    /** A tensor of a task head, by its name in the file. BERT's pooler is stored with the encoder. */
+    float[] readHead(String name, int[] shape) {
+        String stored = file.names().contains(prefix + name) ? prefix + name : name;
+        DeclaredHead.require(file.names().contains(stored), "the weights lack " + Safetensors.quote(name));
+        return file.tensor(stored, shape).values();
     }
 
     private float[] rows(String name, int total, int first, int count) {

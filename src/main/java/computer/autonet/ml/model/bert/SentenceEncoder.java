@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Computes the unit-length sentence embeddings of a text encoder. One thread calls it at a time. */
+/** Computes the sentence embeddings of a text encoder. One thread calls it at a time. */
 public final class SentenceEncoder {
     private final PooledEncoder encoder;
     private final Function<String, FloatMatrix> adapters;
@@ -38,17 +38,22 @@ public final class SentenceEncoder {
         var frozen = new FrozenWeights(source.weights().get());
         var encoder = new PooledEncoder(backbone, frozen, 0, pooling);
         frozen.load();
-        return new SentenceEncoder(
-                encoder,
-                name -> {
-                    throw new IllegalStateException("a pretrained encoder has no adapter " + name);
-                },
-                Backend.cpu(threads));
+        return of(encoder, Backend.cpu(threads));
+    }
+
+    static SentenceEncoder of(PooledEncoder frozen, Backend backend) {
+        return new SentenceEncoder(frozen, noAdapters(), backend);
+    }
+
+    static <T> Function<String, T> noAdapters() {
+        return name -> {
+            throw new IllegalStateException("a frozen encoder has no adapter " + name);
+        };
     }
 
     /** Refuses a folder whose embeddings need further layers. */
     static Pooling declaredPooling(Path folder) {
-        SentenceModules modules = SentenceModules.read(folder);
+        SentenceModules modules = SentenceModules.ofEmbeddings(folder);
         if (modules.unsupported().isPresent()) {
             throw new TrainingException(
                     TrainingException.Reason.RECIPE_INVALID,
@@ -72,11 +77,22 @@ public final class SentenceEncoder {
 
     /** The longest sequence that it embeds. */
     public int maxTokens() {
-        return Math.min(encoder.backbone().positions(), Backbones.tokenLimit(encoder.backbone()));
+        return Backbones.maxTokens(encoder.backbone());
     }
 
-    /** One embedding per sequence of token ids. {@code beforeBatch} may throw to cancel the rest. */
+    /** Whether the sequence has a token, and none that the model's tokenizer has added beyond its vocabulary. */
+    public boolean reads(int[] ids) {
+        return ids.length > 0
+                && Arrays.stream(ids).allMatch(id -> id < encoder.backbone().vocabulary());
+    }
+
+    /** One unit-length embedding per sequence of token ids. {@code beforeBatch} may throw to cancel the rest. */
     public List<float[]> embed(List<int[]> sequences, Runnable beforeBatch) {
+        return embed(sequences, true, beforeBatch);
+    }
+
+    /** Unless {@code normalized}, the vectors keep the lengths that the pooling gives. */
+    public List<float[]> embed(List<int[]> sequences, boolean normalized, Runnable beforeBatch) {
         List<float[]> embeddings = new ArrayList<>();
         for (int[] part : NeuralNetwork.split(
                 IntStream.range(0, sequences.size()).toArray(),
@@ -84,19 +100,23 @@ public final class SentenceEncoder {
                 BertNetwork.MICRO_BATCH_TOKENS)) {
             beforeBatch.run();
             float[] rows = backend.run(ops ->
-                    pooled(ops, Arrays.stream(part).mapToObj(sequences::get).toList()));
+                    pooled(ops, Arrays.stream(part).mapToObj(sequences::get).toList(), normalized));
             for (int i = 0; i < part.length; i++) {
-                embeddings.add(normalize(Arrays.copyOfRange(rows, i * width(), (i + 1) * width())));
+                float[] vector = Arrays.copyOfRange(rows, i * width(), (i + 1) * width());
+                embeddings.add(normalized ? normalize(vector) : vector);
             }
         }
         return embeddings;
     }
 
-    private <T> float[] pooled(Ops<T> ops, List<int[]> sequences) {
-        return ops.values(encoder.encode(ops, adapters.andThen(ops::constant), sequences));
+    private <T> float[] pooled(Ops<T> ops, List<int[]> sequences, boolean normalized) {
+        Function<String, T> constants = adapters.andThen(ops::constant);
+        return ops.values(
+                normalized ? encoder.encode(ops, constants, sequences) : encoder.pool(ops, constants, sequences));
     }
 
-    private static float[] normalize(float[] vector) {
+    /** Scales a vector to length 1, in place. */
+    public static float[] normalize(float[] vector) {
         double squares = 0;
         for (float value : vector) {
             squares += (double) value * value;

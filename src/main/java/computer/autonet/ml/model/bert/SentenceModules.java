@@ -26,13 +26,28 @@ public record SentenceModules(Pooling pooling, Optional<String> unsupported) {
 
     private static final String MODE_PREFIX = "pooling_mode_";
 
-    static boolean hasPooling(Path folder) {
+    public static boolean hasPooling(Path folder) {
         return Files.exists(folder.resolve(MODULES))
                 && ConfigFile.read(folder.resolve(MODULES)).findValuesAsText("type").stream()
                         .anyMatch(type -> type.endsWith(".Pooling"));
     }
 
+    /** The steps for a head that is trained on the encoder, which adds no prompt to its texts. */
     public static SentenceModules read(Path folder) {
+        return read(folder, false);
+    }
+
+    /** The steps for the model's own embeddings. The caller adds the default prompt of its {@link SentenceSettings}. */
+    static SentenceModules ofEmbeddings(Path folder) {
+        Path textConfig = folder.resolve(TEXT_CONFIG);
+        if (Files.exists(textConfig)
+                && ConfigFile.read(textConfig).path("modality_config").has("message")) {
+            return unsupported("the chat template that modality_config asks for");
+        }
+        return read(folder, SentenceSettings.read(folder).defaultPrompt().isPresent());
+    }
+
+    private static SentenceModules read(Path folder, boolean addsDefaultPrompt) {
         if (!Files.exists(folder.resolve(MODULES))) {
             return new SentenceModules(Pooling.MEAN, Optional.empty());
         }
@@ -51,7 +66,8 @@ public record SentenceModules(Pooling pooling, Optional<String> unsupported) {
                 || !Files.exists(folder.resolve(POOLING))) {
             return unsupported("a pooling that is not described in " + POOLING);
         }
-        if (Files.exists(folder.resolve(PROMPTS))
+        if (!addsDefaultPrompt
+                && Files.exists(folder.resolve(PROMPTS))
                 && ConfigFile.read(folder.resolve(PROMPTS)).hasNonNull("default_prompt_name")) {
             return unsupported("a default prompt");
         }
@@ -68,7 +84,7 @@ public record SentenceModules(Pooling pooling, Optional<String> unsupported) {
     }
 
     /** Either one name, or a flag for each mode, of which only the mean's is set by default. */
-    private static String mode(JsonNode config) {
+    static String mode(JsonNode config) {
         if (config.hasNonNull("pooling_mode")) {
             JsonNode named = config.get("pooling_mode");
             return named.isArray() && named.size() == 1 ? named.get(0).asText() : named.asText(named.toString());

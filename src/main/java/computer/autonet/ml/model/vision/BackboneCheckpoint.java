@@ -1,6 +1,7 @@
 package computer.autonet.ml.model.vision;
 
 import computer.autonet.ml.model.ConfigFile;
+import computer.autonet.ml.model.DeclaredHead;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.file.IoFailure;
 import java.io.IOException;
@@ -57,15 +58,28 @@ final class BackboneCheckpoint {
                 folded(layer, layer.replace("conv", "bn").replace("downsample.0", "downsample.1"), bias, shape);
             case RESNET ->
                 folded(resNetModule(layer) + ".convolution", resNetModule(layer) + ".normalization", bias, shape);
-            case VIT ->
-                tensor(
-                        name.replace("norm1", "layernorm_before")
-                                .replace("norm2", "layernorm_after")
-                                .replace("mlp.fc1", "intermediate.dense")
-                                .replace("mlp.fc2", "output.dense"),
-                        shape);
+            case VIT -> tensor(vitName(name), shape);
             case DINOV2 -> withLayerScale(layer, tensor(name, shape), shape[0]);
         };
+    }
+
+    static String vitName(String name) {
+        return name.replace("norm1", "layernorm_before")
+                .replace("norm2", "layernorm_after")
+                .replace("mlp.fc1", "intermediate.dense")
+                .replace("mlp.fc2", "output.dense");
+    }
+
+    /** The weight or bias of the linear layer that classifies the features. */
+    float[] readClassifier(String suffix, int[] shape) {
+        String name = switch (config.format()) {
+                    case TIMM_RESNET -> "fc";
+                    case RESNET -> "classifier.1";
+                    case VIT, DINOV2 -> "classifier";
+                }
+                + suffix;
+        DeclaredHead.require(file.names().contains(name), "the weights lack " + Safetensors.quote(name));
+        return file.tensor(name, shape).values();
     }
 
     /** Refuses weights of a deeper model, whose first layers alone would give useless features. */

@@ -1,5 +1,6 @@
 package computer.autonet.ml.model.vision;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.model.ModelSettings;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,6 +45,12 @@ public final class BackboneConfig {
             case DINOV2 -> transformer(fields, (int) (fields.size("hidden_size") * fields.number("mlp_ratio", 1, 16)));
         };
         this.backbone = Backbone.read(new ModelSettings(settings));
+    }
+
+    /** Whether a {@code config.json} is that of timm, or has the type of a supported image model. */
+    public static boolean describesImages(JsonNode config) {
+        return config.has("pretrained_cfg")
+                || config.path("model_type").asText().matches("resnet|vit|dinov2");
     }
 
     /** Throws RECIPE_INVALID, naming what is supported, for any other model. */

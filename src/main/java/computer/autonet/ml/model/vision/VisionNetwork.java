@@ -65,7 +65,7 @@ final class VisionNetwork implements NeuralNetwork, FrozenEncoder {
         layout.addLayer(HEAD, 0, outputs, backbone.width());
     }
 
-    private static int imagesPerPass(int side) {
+    static int imagesPerPass(int side) {
         return Math.max(1, Math.min(MICRO_BATCH, PIXELS_PER_PASS / (side * side)));
     }
 
@@ -154,12 +154,18 @@ final class VisionNetwork implements NeuralNetwork, FrozenEncoder {
     }
 
     private <T> float[] pass(Ops<T> ops, EncodedExamples examples, int[] indices) {
-        FloatMatrix images = FloatMatrix.zeros(indices.length, Backbone.CHANNELS * side * side);
+        return ops.evaluate(() -> backbone.features(
+                new ComputedLayers<>(ops, weights, indices.length), ops.constant(images(examples, indices)), side));
+    }
+
+    /** One row for each of these images. */
+    static FloatMatrix images(EncodedExamples examples, int[] indices) {
+        FloatMatrix images =
+                FloatMatrix.zeros(indices.length, examples.schema().input().maxBytes());
         for (int i = 0; i < indices.length; i++) {
             examples.copyImage(indices[i], images.values(), i * images.columns());
         }
-        return ops.evaluate(() ->
-                backbone.features(new ComputedLayers<>(ops, weights, indices.length), ops.constant(images), side));
+        return images;
     }
 
     @Override

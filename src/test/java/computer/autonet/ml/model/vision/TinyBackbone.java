@@ -35,6 +35,34 @@ public final class TinyBackbone {
         for (int i = 0; i < 4; i++) {
             shapes.put("encoder.layer." + i / 2 + ".layer_scale" + (1 + i % 2) + ".lambda1", new int[] {WIDTH});
         }
+        return writeWeights(folder, shapes);
+    }
+
+    /** A ViT for images of 16 pixels that tells a cat from two kinds of crane. */
+    public static Path classifier(Path folder) throws IOException {
+        Files.writeString(Files.createDirectories(folder).resolve("config.json"), """
+                {"model_type": "vit", "num_hidden_layers": 1, "hidden_size": 16, "num_attention_heads": 2, "intermediate_size": 16,
+                 "patch_size": 4, "image_size": 16, "layer_norm_eps": 1e-12, "architectures": ["ViTForImageClassification"],
+                 "id2label": {"0": "cat", "1": "crane", "2": "crane"}}
+                """);
+        Files.writeString(folder.resolve(ImageProcessor.FILE), """
+                {"size": 16, "image_mean": [0.5, 0.5, 0.5], "image_std": [0.5, 0.5, 0.5]}
+                """);
+        Map<String, int[]> shapes = new TreeMap<>();
+        new LayerSizes(
+                        Backbone.read(
+                                new ModelSettings(BackboneConfig.read(folder).settings())),
+                        16)
+                .tensors()
+                .forEach((name, shape) -> shapes.put("vit." + BackboneCheckpoint.vitName(name), shape));
+        shapes.put("vit." + VisionTransformer.POSITIONS, new int[] {1, 17, WIDTH});
+        shapes.put("vit.embeddings.cls_token", new int[] {1, 1, WIDTH});
+        shapes.put("classifier.weight", new int[] {3, WIDTH});
+        shapes.put("classifier.bias", new int[] {3});
+        return writeWeights(folder, shapes);
+    }
+
+    private static Path writeWeights(Path folder, Map<String, int[]> shapes) throws IOException {
         var random = new SplittableRandom(1);
         Map<String, byte[]> blobs = FrozenWeights.encode(
                 shapes,

@@ -1,0 +1,51 @@
+package computer.autonet.cli.market;
+
+import computer.autonet.service.batch.EncoderSettings;
+import computer.autonet.terminal.Topic;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flags for pretrained encoders that {@code predict} and {@code infer} share. */
+@Topic("Encoders")
+public final class EncoderFlags {
+    public static final List<String> NAMES = List.of("--query", "--prefix", "--dimensions", "--no-normalize");
+
+    @Option(
+            names = "--query",
+            paramLabel = "COLUMN",
+            description = "The first text of each pair. Default for a reranker: the column query.")
+    @Nullable
+    String query;
+
+    @Option(
+            names = "--prefix",
+            paramLabel = "TEXT",
+            description = "Put this before each text to embed, such as 'query: '. Default: the model's default prompt.")
+    @Nullable
+    String prefix;
+
+    @Option(
+            names = "--dimensions",
+            paramLabel = "N",
+            description = "Keep the first N numbers of each vector. Default: the model's truncate_dim, or all.")
+    @Nullable
+    Integer dimensions;
+
+    @Option(names = "--no-normalize", description = "Keep the length of each vector, instead of scaling it to 1.")
+    boolean keepLengths;
+
+    public EncoderSettings settings() {
+        return new EncoderSettings(
+                Optional.ofNullable(query),
+                Optional.ofNullable(prefix),
+                dimensions == null ? OptionalInt.empty() : OptionalInt.of(dimensions),
+                !keepLengths);
+    }
+
+    public boolean anyGiven() {
+        return !settings().equals(EncoderSettings.DEFAULTS);
+    }
+}

@@ -1,0 +1,109 @@
+package computer.autonet.ml.data.dataset;
+
+import computer.autonet.ml.data.BadRows;
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.table.CellType;
+import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.data.table.TableFile;
+import computer.autonet.ml.data.table.TableRow;
+import computer.autonet.ml.data.table.TextLines;
+import computer.autonet.port.training.ModelFiles;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reads the texts for a pretrained encoder: a column of a table, two columns for pairs, or the lines of a {@code .txt} file. */
+public final class EncoderInputs {
+    private static final Pattern PLAIN_TEXT = Pattern.compile("(?is).*\\.txt(\\.(gz|bz2|xz|zst))?");
+    private static final String QUERY = "query";
+
+    /** Whether a model reads pairs of texts if the user names no column for the first. */
+    public enum Pairs {
+        NEVER,
+
+        /** A classifier, which may have been trained on single texts or on pairs. */
+        IF_NAMED,
+
+        /** A model with one score, which is usually a reranker. It reads the column {@code query} if there is one. */
+        USUALLY
+    }
+
+    /** One input, as the file spells it. A missing cell is an empty text. */
+    public record Row(long line, Optional<String> query, String text, Map<String, String> kept) {}
+
+    private EncoderInputs() {}
+
+    /** Unless the input names a column, it takes "text", then "document" or "passage" for a pair, and then the only one left. */
+    public static void read(
+            DataFile file, ModelFiles.InputFile input, Pairs pairs, Optional<String> queryName, Consumer<Row> rows) {
+        if (input.text().isEmpty()
+                && input.keep().isEmpty()
+                && queryName.isEmpty()
+                && PLAIN_TEXT.matcher(file.name()).matches()) {
+            file.note("each line of " + file.name() + " is one input; if it is a table, name a column with --text");
+            warnOfSingleTexts(file, pairs);
+            TextLines.forEach(file, (line, number) -> rows.accept(new Row(number, Optional.empty(), line, Map.of())));
+            return;
+        }
+        TableFile table = TableFile.open(file, List.of(input.text().orElse("text")));
+        Optional<Integer> query = queryName
+                .map(table::require)
+                .or(() -> table.find(QUERY)
+                        .filter(column ->
+                                pairs == Pairs.USUALLY && table.columns().size() > 1)
+                        .filter(column -> !input.text().flatMap(table::find).equals(Optional.of(column))));
+        int text = input.text().map(table::require).orElseGet(() -> textColumn(file, table, query));
+        if (query.isEmpty()) {
+            warnOfSingleTexts(file, pairs);
+        }
+        if (query.isEmpty()
+                && pairs == Pairs.IF_NAMED
+                && table.find(QUERY).filter(column -> column != text).isPresent()) {
+            file.warn("the column 'query' is not read; if the model classifies pairs of texts, add --query query");
+        }
+        KeptColumns kept = KeptColumns.find(table, input.keep());
+        BadRows.report(file.notes(), () -> {}, kept::cells);
+        table.forEach(
+                "reading",
+                row -> rows.accept(
+                        new Row(row.line(), query.map(column -> cell(row, column)), cell(row, text), kept.cells(row))));
+        table.skipped().forEach(skipped -> file.note(table.name() + ": " + skipped.describe()));
+    }
+
+    private static void warnOfSingleTexts(DataFile file, Pairs pairs) {
+        if (pairs == Pairs.USUALLY) {
+            file.warn(
+                    file.name()
+                            + " has no column 'query', so each text is scored alone; for a reranker, name the queries with --query");
+        }
+    }
+
+    private static int textColumn(DataFile file, TableFile table, Optional<Integer> query) {
+        List<Integer> others = IntStream.range(0, table.columns().size())
+                .boxed()
+                .filter(column -> !query.equals(Optional.of(column)))
+                .toList();
+        int column = (query.isPresent() ? Stream.of("text", "document", "passage") : Stream.of("text"))
+                .flatMap(name -> table.find(name).stream())
+                .filter(others::contains)
+                .findFirst()
+                .or(() -> others.stream().findFirst().filter(only -> others.size() == 1))
+                .orElseThrow(() -> new DataException(
+                        DataException.Reason.COLUMN_UNKNOWN,
+                        table.name() + " has no column 'text'",
+                        "name one of " + Cells.list(table.columns()) + " with --text"));
+        if (!table.find("text").equals(Optional.of(column))) {
+            file.note("reading the column " + Cells.quote(table.columns().get(column)));
+        }
+        return column;
+    }
+
+    private static String cell(TableRow row, int column) {
+        return row.type(column) == CellType.NULL ? "" : row.originals().get(column);
+    }
+}

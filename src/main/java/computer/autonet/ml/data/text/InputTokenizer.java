@@ -1,0 +1,132 @@
+package computer.autonet.ml.data.text;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import ai.djl.huggingface.tokenizers.Encoding;
+import ai.djl.huggingface.tokenizers.jni.CharSpan;
+import computer.autonet.base.Tables;
+import computer.autonet.port.market.TokenRows;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Tokenizes a user's texts for a pretrained encoder, and finds what the encoder cannot read of them. For one thread at a time. */
+public final class InputTokenizer implements AutoCloseable {
+    /**
+     * A text or a pair of texts.
+     *
+     * @param cut whether it is longer than the model reads
+     * @param unreadable whether most of its tokens are unknown, or it is read letter by letter
+     */
+    public record Tokenized(TokenRows.Input input, boolean cut, boolean unreadable) {}
+
+    /**
+     * A word of a text, from {@code start} to before {@code end}, in Unicode code points.
+     *
+     * @param token the position of its first token
+     */
+    public record Word(int token, int start, int end) {}
+
+    /** The words that the model reads, and the number of all its tokens. */
+    public record Words(List<Word> words, int tokens) {}
+
+    private static final Pattern PUNCTUATION = Pattern.compile("\\p{P}");
+
+    private final SentenceTokenizer sentences;
+    private final TokenCoverage coverage;
+
+    /** The arguments are those of {@link SentenceTokenizer}, which gives the same ids. */
+    public InputTokenizer(Map<String, byte[]> files, int positions) {
+        sentences = new SentenceTokenizer(files, positions);
+        coverage = new TokenCoverage(sentences.tokenizer(), Tables.at(files, "tokenizer.json"));
+    }
+
+    public int maxTokens() {
+        return sentences.maxTokens();
+    }
+
+    /** Tokenizes a text, or the pair of a query and the text. Of a pair that is too long, the longer part is cut first. */
+    public Tokenized encode(Optional<String> query, String text) {
+        String prepared = prepare(text);
+        Encoding encoding = query.map(first -> sentences.tokenizer().encoding(readable(prepare(first)), prepared))
+                .orElseGet(() -> sentences.tokenizer().encoding(prepared));
+        long firstSegment = Arrays.stream(encoding.getTypeIds())
+                .takeWhile(type -> type == 0)
+                .count();
+        return new Tokenized(
+                new TokenRows.Input(TextTokenizer.ids(encoding), (int) firstSegment),
+                encoding.exceedMaxLength()
+                        || sentences.clips(text)
+                        || query.filter(sentences::clips).isPresent(),
+                coverage.add(prepared, encoding));
+    }
+
+    /** An unpaired surrogate would reach the tokenizer as several characters, and shift the offsets. */
+    private String prepare(String text) {
+        return new String(sentences.prepare(text).getBytes(UTF_8), UTF_8);
+    }
+
+    /** The start of a long query. The library combines every dropped part of one text with every dropped part of the other. */
+    private String readable(String query) {
+        if (query.length() <= maxTokens()) {
+            return query;
+        }
+        Encoding alone = sentences.tokenizer().encoding(query);
+        int end = Arrays.stream(alone.getCharTokenSpans())
+                .filter(Objects::nonNull)
+                .mapToInt(CharSpan::getEnd)
+                .max()
+                .orElse(0);
+        return alone.exceedMaxLength() ? query.substring(0, query.offsetByCodePoints(0, end)) : query;
+    }
+
+    /** The words of a text. Punctuation and ideographs are words of their own, also for a tokenizer that splits only at spaces. */
+    public Words words(String text) {
+        String prepared = prepare(text);
+        int[] characters = prepared.codePoints().toArray();
+        Encoding encoding = sentences.tokenizer().encoding(prepared);
+        List<Word> words = new ArrayList<>();
+        for (int token = 0; token < encoding.getIds().length; token++) {
+            CharSpan span = encoding.getCharTokenSpans()[token];
+            if (span == null || encoding.getSpecialTokenMask()[token] != 0) {
+                continue;
+            }
+            int start = span.getStart();
+            while (start < span.getEnd() && Character.isWhitespace(characters[start])) {
+                start++;
+            }
+            if (start == span.getEnd()) {
+                continue;
+            }
+            Word last = words.isEmpty() ? null : words.get(words.size() - 1);
+            if (last != null
+                    && encoding.getWordIds()[token] == encoding.getWordIds()[last.token]
+                    && (start < last.end || !(standsAlone(characters[start]) || standsAlone(characters[start - 1])))) {
+                words.set(words.size() - 1, new Word(last.token, last.start, span.getEnd()));
+            } else {
+                words.add(new Word(token, start, span.getEnd()));
+            }
+        }
+        return new Words(words, encoding.getIds().length);
+    }
+
+    private static boolean standsAlone(int character) {
+        return Character.isWhitespace(character)
+                || Character.isIdeographic(character)
+                || PUNCTUATION.matcher(Character.toString(character)).matches();
+    }
+
+    /** Empty if the encoder knows the words of the texts so far well enough. */
+    public Optional<String> problem() {
+        return coverage.problem();
+    }
+
+    @Override
+    public void close() {
+        sentences.close();
+    }
+}

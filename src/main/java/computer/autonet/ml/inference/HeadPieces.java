@@ -1,0 +1,56 @@
+package computer.autonet.ml.inference;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.ml.model.bert.TextHeadModel;
+import computer.autonet.ml.model.vision.ImageHeadModel;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.market.PretrainedHead;
+import computer.autonet.port.market.TokenRows;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.SavedModel;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/** Answers pieces with a pretrained model's own head (FUNC-07). Any other request is invalid. */
+final class HeadPieces {
+    private HeadPieces() {}
+
+    static MarketModel open(PretrainedHead head, SavedModel saved, int threads) {
+        ModelManifest manifest = saved.manifest();
+        return switch (head) {
+            case SEQUENCE, TOKEN ->
+                texts(head, manifest.schema(), new TextHeadModel(manifest, saved.frozen(), threads));
+            case IMAGE -> images(manifest.schema(), new ImageHeadModel(manifest, saved.frozen(), threads));
+            case POOLING -> MarketPredictor.unnormalized(saved, threads);
+        };
+    }
+
+    private static MarketModel images(ExampleSchema schema, ImageHeadModel model) {
+        return answering((batch, checkTime) ->
+                batch.fillExamples(PieceRows.SAMPLE, schema, images -> model.predict(images, checkTime)));
+    }
+
+    private static MarketModel texts(PretrainedHead head, ExampleSchema schema, TextHeadModel model) {
+        Function<Bytes, Optional<TokenRows.Input>> parser =
+                row -> TokenRows.input(row, (ExampleSchema.Tokens) schema.input());
+        if (head == PretrainedHead.SEQUENCE) {
+            return answering((batch, checkTime) -> batch.fill(
+                    parser,
+                    inputs -> model.predict(inputs, checkTime),
+                    (input, output) -> RowBatch.finite(output).map(PieceRows::ofFloats)));
+        }
+        return answering((batch, checkTime) -> batch.fill(
+                parser,
+                inputs -> model.label(inputs, checkTime),
+                (input, labels) -> labels.stream().allMatch(label -> Float.isFinite(label.probability()))
+                        ? Optional.of(TokenRows.ofLabels(labels))
+                        : Optional.empty()));
+    }
+
+    private static MarketModel answering(BiConsumer<RowBatch, Runnable> compute) {
+        return (request, maxUnits, cancelled) -> RowBatch.answer(request, maxUnits, cancelled, compute);
+    }
+}

@@ -1,0 +1,151 @@
+package computer.autonet.ml.inference;
+
+import static computer.autonet.support.JsonMappers.JSON;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.base.Bytes;
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.data.hub.PretrainedBackbone;
+import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.data.image.PixelGrid;
+import computer.autonet.ml.model.ConfigFile;
+import computer.autonet.ml.model.DeclaredHead;
+import computer.autonet.ml.model.FrozenBlobs;
+import computer.autonet.ml.model.bert.SentenceModules;
+import computer.autonet.ml.model.bert.TextHeadCheckpoint;
+import computer.autonet.ml.model.vision.BackboneConfig;
+import computer.autonet.ml.model.vision.ImageHeadCheckpoint;
+import computer.autonet.port.market.TokenRows;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.TagSets;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.support.UserError;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
+
+/** Reads pretrained models with the task heads that their files declare (FUNC-07). A head that cannot be computed gives a warning. */
+public final class PretrainedHeads {
+    /** A text model's preprocessing file with the names of its outputs. */
+    private static final String LABELS = "labels.json";
+
+    private PretrainedHeads() {}
+
+    public static boolean isImageModel(String nameOrFolder, ModelHub hub) {
+        return BackboneConfig.describesImages(config(nameOrFolder, hub));
+    }
+
+    private static JsonNode config(String nameOrFolder, ModelHub hub) {
+        return ConfigFile.read(hub.file(nameOrFolder, ModelHub.CONFIG));
+    }
+
+    /** A fetched text encoder with its head; empty if it only embeds. */
+    public static Optional<SavedModel> ofTexts(
+            String nameOrFolder, PretrainedModel pretrained, ModelHub hub, Consumer<String> progress) {
+        if (SentenceModules.hasPooling(pretrained.folder())) {
+            return Optional.empty();
+        }
+        return DeclaredHead.of(config(nameOrFolder, hub))
+                .flatMap(head -> orWarn(head, progress, () -> new TextHeadCheckpoint(pretrained.folder(), head))
+                        .map(checkpoint -> withFiles(
+                                checkpoint.design(PretrainedModel.tokenizerLimit(nameOrFolder, hub)),
+                                Map.of(
+                                        ModelHub.TOKENIZER,
+                                        pretrained.tokenizer(),
+                                        LABELS,
+                                        MarketJson.write(JSON.valueToTree(head.labels()))
+                                                .toArray()))));
+    }
+
+    /** An image model, which is downloaded if necessary. It gives features if it has no classifier, or with {@code embed}. */
+    public static SavedModel ofImages(String nameOrFolder, boolean embed, ModelHub hub, Consumer<String> progress) {
+        var backbone = new PretrainedBackbone(Optional.of(nameOrFolder), hub);
+        PixelGrid grid = backbone.grid(Optional.empty(), IntUnaryOperator.identity(), progress);
+        var checkpoint = new ImageHeadCheckpoint(backbone.fetch());
+        Optional<DeclaredHead> head = DeclaredHead.of(config(nameOrFolder, hub)).filter(declared -> !embed);
+        Optional<ImageHeadCheckpoint.Classifier> classifier =
+                head.flatMap(declared -> orWarn(declared, progress, () -> checkpoint.classifier(declared)));
+        var preprocessing = new Preprocessing(
+                new Preprocessing.ImageInput(grid, null, backbone.resampling(grid)),
+                classifier.isPresent() ? target(head.orElseThrow()) : new Preprocessing.NoTarget());
+        return withFiles(
+                checkpoint.design(preprocessing.schema(), classifier),
+                Map.of(Preprocessing.FILE, preprocessing.toBytes()));
+    }
+
+    private static Preprocessing.TargetEncoding target(DeclaredHead head) {
+        return head.target() instanceof ExampleSchema.Tags
+                ? new Preprocessing.TagTarget("class", head.labels(), TagSets.SEPARATOR)
+                : new Preprocessing.ClassTarget("class", head.labels());
+    }
+
+    private static <T> Optional<T> orWarn(DeclaredHead head, Consumer<String> progress, Supplier<T> reader) {
+        try {
+            return Optional.of(reader.get());
+        } catch (TrainingException e) {
+            progress.accept("warning: the model's head " + head + " cannot be computed (" + e.problem()
+                    + "), so the results are the encoder's vectors");
+            return Optional.empty();
+        }
+    }
+
+    /** Warns if a model that is about to be used as a language model declares another head. */
+    public static void warnIfUnused(String nameOrFolder, ModelHub hub, Consumer<String> progress) {
+        DeclaredHead.of(config(nameOrFolder, hub))
+                .ifPresent(head -> progress.accept("warning: the model's head " + head
+                        + " cannot be computed, so it is used as a language model"));
+    }
+
+    private static SavedModel withFiles(ModelFamily.Design design, Map<String, byte[]> files) {
+        ModelManifest manifest = design.manifest();
+        return new SavedModel(
+                manifest.withFiles(manifest.frozen(), FrozenBlobs.of(files).references()),
+                design.frozen(),
+                files,
+                Parameters.of(new float[manifest.parameterCount()]));
+    }
+
+    /** The names of a text head's outputs, from files that may come from a stranger. */
+    public static List<String> labels(ExampleSchema schema, Map<String, byte[]> files) {
+        List<String> labels = MarketJson.read(Bytes.of(files.getOrDefault(LABELS, new byte[0])))
+                .valueStream()
+                .map(JsonNode::asText)
+                .distinct()
+                .toList();
+        if (labels.size() != Math.max(1, schema.target().probabilities())
+                || !(schema.input() instanceof ExampleSchema.Tokens)
+                || !files.containsKey(ModelHub.TOKENIZER)) {
+            throw new DataException(
+                    DataException.Reason.MODEL_MALFORMED,
+                    "the model's labels or tokenizer do not match its manifest",
+                    "name the model by its folder or its name on Hugging Face");
+        }
+        return labels;
+    }
+
+    /** Throws INPUT_INVALID for an input that the head would answer with an error. */
+    public static void requireReadable(TokenRows.Input input, ExampleSchema.Tokens limits) {
+        if (!input.fits(limits)) {
+            throw new UserError(
+                    "INPUT_INVALID",
+                    input.ids().length == 0
+                            ? "the text is empty"
+                            : "the text has a token that is outside the model's vocabulary",
+                    "correct it");
+        }
+    }
+
+    /** The probability that a reranker's score stands for. It is the same on every machine. */
+    public static float probability(float score) {
+        return (float) (1 / (1 + StrictMath.exp(-score)));
+    }
+}

@@ -1,0 +1,144 @@
+package computer.autonet.ml.model.bert;
+
+import computer.autonet.ml.model.DeclaredHead;
+import computer.autonet.ml.model.FrozenWeights;
+import computer.autonet.ml.model.KnownAnswer;
+import computer.autonet.ml.model.ModelSettings;
+import computer.autonet.ml.model.NeuralNetwork;
+import computer.autonet.ml.model.Objective;
+import computer.autonet.ml.model.PackedSequences;
+import computer.autonet.ml.model.TextBackbone;
+import computer.autonet.ml.tensor.Backend;
+import computer.autonet.ml.tensor.Ops;
+import computer.autonet.port.market.PretrainedHead;
+import computer.autonet.port.market.TokenRows;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.TrainableModel;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** A text encoder with its pretrained head (FUNC-07). A result does not depend on the rest of its batch. One thread calls it at a time. */
+public final class TextHeadModel {
+    /** The type embedding of the second text of a pair. */
+    static final String SECOND_TYPE = "head.second_token_type";
+
+    private final EncoderShape shape;
+    private final FrozenWeights frozen;
+    private final TextBackbone.Layers encoder;
+    private final HeadLayers head;
+    private final Objective objective;
+    private final Backend backend;
+
+    /** Empty if each token has its own logits. */
+    private final Optional<Pooling> pooling;
+
+    /** Opens an untrusted manifest; throws RECIPE_INVALID if it is inconsistent. */
+    public TextHeadModel(ModelManifest manifest, Map<String, byte[]> blobs, int threads) {
+        KnownAnswer.requireOnce(new BertFamily());
+        var settings = new ModelSettings(
+                manifest.withoutSetting(PretrainedHead.SETTING).settings());
+        boolean perToken = PretrainedHead.of(manifest).orElseThrow() == PretrainedHead.TOKEN;
+        shape = EncoderShape.read(settings);
+        head = HeadLayers.read(settings);
+        pooling = perToken ? Optional.empty() : Optional.of(Pooling.read(settings));
+        settings.requireAllRead();
+        ExampleSchema schema = manifest.schema();
+        if (!(schema.input() instanceof ExampleSchema.Tokens tokens)
+                || !(perToken ? schema.target() instanceof ExampleSchema.Classes : schema.hasLabels())) {
+            throw ModelSettings.invalid("head cannot compute " + schema);
+        }
+        BertFamily.requireFits(shape, tokens, 0);
+        objective = Objective.of(schema);
+        frozen = new FrozenWeights(blobs);
+        encoder = shape.declare(frozen, 0);
+        frozen.declare(head.tensors(shape.width(), objective.outputs()));
+        if (encoder instanceof BertEncoder) {
+            frozen.declare(Map.of(SECOND_TYPE, new int[] {1, shape.width()}));
+        }
+        frozen.load();
+        backend = Backend.cpu(threads);
+    }
+
+    /** The embeddings of the encoder under the head. The two share their weights. */
+    public SentenceEncoder embeddings() {
+        return SentenceEncoder.of(new PooledEncoder(shape, encoder, 0, Pooling.MEAN), backend);
+    }
+
+    /**
+     * For a sequence head: the probabilities or the score of each input. All are NaN if a logit is not finite.
+     *
+     * @param beforeBatch may throw to cancel the rest
+     */
+    public List<float[]> predict(List<TokenRows.Input> inputs, Runnable beforeBatch) {
+        List<float[]> predictions = new ArrayList<>();
+        forEachRow(inputs, beforeBatch, predictions::add);
+        return predictions;
+    }
+
+    /** For a token head: the most probable class of each token of each input. */
+    public List<List<TokenRows.Label>> label(List<TokenRows.Input> inputs, Runnable beforeBatch) {
+        List<TokenRows.Label> labels = new ArrayList<>();
+        forEachRow(inputs, beforeBatch, probabilities -> {
+            int best = TrainableModel.mostProbable(probabilities);
+            labels.add(new TokenRows.Label(best, probabilities[best]));
+        });
+        List<List<TokenRows.Label>> byInput = new ArrayList<>();
+        int start = 0;
+        for (TokenRows.Input input : inputs) {
+            byInput.add(labels.subList(start, start + input.ids().length));
+            start += input.ids().length;
+        }
+        return byInput;
+    }
+
+    private void forEachRow(List<TokenRows.Input> inputs, Runnable beforeBatch, Consumer<float[]> predictions) {
+        for (int[] part : NeuralNetwork.split(
+                IntStream.range(0, inputs.size()).toArray(),
+                i -> inputs.get(i).ids().length,
+                BertNetwork.MICRO_BATCH_TOKENS)) {
+            beforeBatch.run();
+            List<TokenRows.Input> batch =
+                    Arrays.stream(part).mapToObj(inputs::get).toList();
+            DeclaredHead.predictions(objective, backend.run(ops -> logits(ops, batch)))
+                    .forEach(predictions);
+        }
+    }
+
+    private <T> float[] logits(Ops<T> ops, List<TokenRows.Input> inputs) {
+        PackedSequences batch =
+                PackedSequences.of(inputs.stream().map(TokenRows.Input::ids).toList());
+        UnaryOperator<T> pool = states ->
+                pooling.map(each -> each.apply(ops, states, batch.lengths())).orElse(states);
+        T pooled;
+        if (!(encoder instanceof BertEncoder bert)) {
+            pooled = pool.apply(encoder.states(ops, SentenceEncoder.noAdapters(), batch));
+        } else if (pooling.equals(Optional.of(Pooling.CLS))) {
+            pooled = bert.states(ops, SentenceEncoder.noAdapters(), batch, types(inputs), pool);
+        } else {
+            pooled = pool.apply(
+                    bert.states(ops, SentenceEncoder.noAdapters(), batch, types(inputs), UnaryOperator.identity()));
+        }
+        return ops.values(head.apply(ops, frozen, shape, pooled));
+    }
+
+    private IntFunction<float[]> types(List<TokenRows.Input> inputs) {
+        List<float[]> types = new ArrayList<>();
+        for (TokenRows.Input input : inputs) {
+            types.addAll(Collections.nCopies(
+                    input.firstSegment(), frozen.get(EncoderShape.TOKEN_TYPE).values()));
+            types.addAll(Collections.nCopies(
+                    input.ids().length - input.firstSegment(),
+                    frozen.get(SECOND_TYPE).values()));
+        }
+        return types::get;
+    }
+}

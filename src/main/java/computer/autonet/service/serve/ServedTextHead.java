@@ -1,0 +1,151 @@
+package computer.autonet.service.serve;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.ml.data.dataset.EncoderInputs;
+import computer.autonet.ml.data.dataset.TextInputs;
+import computer.autonet.ml.data.text.InputTokenizer;
+import computer.autonet.ml.inference.PretrainedHeads;
+import computer.autonet.ml.model.NeuralNetwork;
+import computer.autonet.ml.model.bert.TextHeadModel;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.InputBatch;
+import computer.autonet.port.training.ModelFiles;
+import computer.autonet.port.training.SavedModel;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A pretrained reranker or text classifier in this process. It reads and computes an input as a batch job does. */
+final class ServedTextHead implements AutoCloseable {
+    private static final int LISTED_INPUTS = 10;
+
+    private final TextHeadModel model;
+    private final ExampleSchema schema;
+    private final List<String> labels;
+    private final InputTokenizer tokenizer;
+
+    /** {@code model} is also the lock on its weights. */
+    ServedTextHead(SavedModel saved, TextHeadModel model) {
+        this.model = model;
+        schema = saved.manifest().schema();
+        labels = PretrainedHeads.labels(schema, saved.preprocessing());
+        tokenizer = new InputTokenizer(saved.preprocessing(), limits().maxLength());
+    }
+
+    private ExampleSchema.Tokens limits() {
+        return (ExampleSchema.Tokens) schema.input();
+    }
+
+    /** Whether the model has a single output. */
+    boolean reranks() {
+        return schema.target() instanceof ExampleSchema.Regression;
+    }
+
+    /** Answers a request to {@code /v1/rerank}. */
+    void rerank(String name, RequestFields fields, ApiResponder responder) {
+        RerankRequest request = RerankRequest.parse(fields);
+        List<InputTokenizer.Tokenized> pairs = request.documents().stream()
+                .map(document -> tokenize(Optional.of(request.query()), document, "documents"))
+                .toList();
+        ObjectNode body = JsonNodeFactory.instance.objectNode().put("model", name);
+        request.answer(
+                body,
+                predict(pairs, responder::requireConnected).stream()
+                        .map(output -> output[0])
+                        .toList());
+        responder.send(body.putPOJO("warnings", warnings(pairs)));
+    }
+
+    /** The model behind {@code /v1/predict}. */
+    PredictionModel predictions() {
+        return new PredictionModel(
+                schema, reranks() ? List.of() : labels, value -> value, Optional.of("text"), this::read);
+    }
+
+    private List<PredictionModel.Batch> read(Path body, Consumer<String> notes) {
+        List<InputTokenizer.Tokenized> inputs = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
+        ModelFiles.InputFile input = PredictionModel.body(body);
+        TextInputs.open(
+                input,
+                notes,
+                file -> EncoderInputs.read(
+                        file,
+                        input,
+                        reranks() ? EncoderInputs.Pairs.USUALLY : EncoderInputs.Pairs.IF_NAMED,
+                        Optional.empty(),
+                        row -> {
+                            PredictionModel.requireBounded(inputs.size() + 1);
+                            inputs.add(tokenize(row.query(), row.text(), "input"));
+                            lines.add(Long.toString(row.line()));
+                        }));
+        warnings(inputs).forEach(warning -> notes.accept("warning: " + warning));
+        return NeuralNetwork.split(
+                        IntStream.range(0, inputs.size()).toArray(),
+                        i -> inputs.get(i).input().ids().length,
+                        InputBatch.MAX_TOKENS)
+                .stream()
+                .map(part -> new PredictionModel.Batch(
+                        part.length,
+                        lines.subList(part[0], part[0] + part.length),
+                        () -> predict(inputs.subList(part[0], part[0] + part.length), () -> {})
+                                .toArray(float[][]::new)))
+                .toList();
+    }
+
+    private InputTokenizer.Tokenized tokenize(Optional<String> query, String text, String parameter) {
+        InputTokenizer.Tokenized tokenized;
+        synchronized (tokenizer) {
+            tokenized = tokenizer.encode(query, text);
+        }
+        if (!tokenized.input().fits(limits())) {
+            throw ApiError.invalid(parameter, "texts with at least one token, and none outside the model's vocabulary");
+        }
+        return tokenized;
+    }
+
+    private List<float[]> predict(List<InputTokenizer.Tokenized> inputs, Runnable beforeBatch) {
+        synchronized (model) {
+            return model.predict(
+                    inputs.stream().map(InputTokenizer.Tokenized::input).toList(), beforeBatch);
+        }
+    }
+
+    private List<String> warnings(List<InputTokenizer.Tokenized> inputs) {
+        return Stream.of(
+                        warning(
+                                inputs,
+                                InputTokenizer.Tokenized::cut,
+                                "are cut to the model's " + limits().maxLength() + " tokens"),
+                        warning(
+                                inputs,
+                                InputTokenizer.Tokenized::unreadable,
+                                "have mostly words that are unknown to the model"))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Optional<String> warning(
+            List<InputTokenizer.Tokenized> inputs, Predicate<InputTokenizer.Tokenized> affected, String problem) {
+        List<String> indices = IntStream.range(0, inputs.size())
+                .filter(i -> affected.test(inputs.get(i)))
+                .mapToObj(Integer::toString)
+                .toList();
+        return indices.isEmpty()
+                ? Optional.empty()
+                : Optional.of(indices.size() + " of " + inputs.size() + " inputs " + problem + ": index "
+                        + String.join(", ", indices.subList(0, Math.min(LISTED_INPUTS, indices.size())))
+                        + (indices.size() > LISTED_INPUTS ? ", ..." : ""));
+    }
+
+    @Override
+    public void close() {
+        tokenizer.close();
+    }
+}
