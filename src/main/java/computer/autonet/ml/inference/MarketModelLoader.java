@@ -1,5 +1,7 @@
 package computer.autonet.ml.inference;
 
+import computer.autonet.port.training.BlobOrigin;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.market.MarketModel;
@@ -35,7 +37,7 @@ public record MarketModelLoader(ModelPredictor builtIn, int threads) implements 
     /** The same for a model on this machine. */
     public static MarketModel open(SavedModel model, int threads) {
         return LanguageModels.generatesText(model.manifest())
-                ? new MarketGenerator(LanguageModels.open(model, threads))
+                ? MarketGenerator.open(model, threads, BlobOrigin.LOCAL)
                 : predictor(model, threads);
     }
 
@@ -48,7 +50,7 @@ public record MarketModelLoader(ModelPredictor builtIn, int threads) implements 
     /** Opens a model that {@link LanguageModels#generatesText}, which needs no other engine. */
     public static MarketModel languageModel(
             ModelManifest manifest, Parameters parameters, BlobSource blobs, int threads) {
-        return new MarketGenerator(LanguageModels.open(download(manifest, parameters, blobs), threads, blobs.origin()));
+        return MarketGenerator.open(download(manifest, parameters, blobs), threads, blobs.origin());
     }
 
     private static SavedModel download(ModelManifest manifest, Parameters parameters, BlobSource blobs) {
