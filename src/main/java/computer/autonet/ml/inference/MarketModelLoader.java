@@ -1,11 +1,10 @@
 package computer.autonet.ml.inference;
 
-import computer.autonet.port.training.BlobOrigin;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PretrainedHead;
+import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
