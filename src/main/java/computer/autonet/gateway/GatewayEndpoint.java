@@ -118,6 +118,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -262,6 +263,11 @@ public final class GatewayEndpoint implements GatewayService {
     /** @param observer called with the outcome of each submission: {@code ACCEPTED} or the code of the refusal */
     public void observeSubmissions(Consumer<String> observer) {
         submissions.observe(observer);
+    }
+
+    /** @param durations gets the nanoseconds until the receipt or failure of each submission that passes the gateway's own checks */
+    public void timeSubmissions(LongConsumer durations) {
+        submissions.time(durations);
     }
 
     /** @param messagesPerSigner how many a second one identity may submit here (GATE-25); 0 for any number */

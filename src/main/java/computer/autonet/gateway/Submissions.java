@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
@@ -61,6 +62,7 @@ final class Submissions {
     private final SentMessages sent;
     private final Semaphore places = new Semaphore(MAX_IN_FLIGHT);
     private volatile Consumer<String> observer = outcome -> {};
+    private volatile LongConsumer durations = nanos -> {};
     private volatile Optional<Backpressure> backpressure = Optional.empty();
     private volatile RateLimiter<Identity> signers = new RateLimiter<>(0, System::nanoTime);
 
@@ -75,6 +77,10 @@ final class Submissions {
     /** @param observer called with each outcome: {@code ACCEPTED} or the code of the refusal; called on any thread */
     void observe(Consumer<String> observer) {
         this.observer = observer;
+    }
+
+    void time(LongConsumer durations) {
+        this.durations = durations;
     }
 
     /** GATE-25. */
@@ -170,6 +176,7 @@ final class Submissions {
     }
 
     private CompletionStage<Receipt> checked(Bytes raw) {
+        long arrived = System.nanoTime();
         if (raw.size() > MessageCodec.maxSize()) {
             throw Problem.of(
                     Code.TOO_LARGE,
@@ -208,6 +215,7 @@ final class Submissions {
         return backpressure
                 .map(pacing -> pacing.pace(signer, target.kind(), submission))
                 .orElseGet(submission)
+                .whenComplete((receipt, failure) -> durations.accept(System.nanoTime() - arrived))
                 .exceptionallyCompose(failure -> {
                     // Once: a fault of the program gets its number in the log here (GATE-05).
                     Problem why = Problems.of(failure);

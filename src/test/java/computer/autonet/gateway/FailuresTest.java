@@ -67,6 +67,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -169,6 +170,18 @@ class FailuresTest {
                                 case FAULT -> Status.Code.INTERNAL;
                             });
         }
+    }
+
+    @Test
+    void onlySubmissionsThatReachAProcessAreTimedAlsoIfTheyFail() {
+        List<Long> durations = new CopyOnWriteArrayList<>();
+        endpoint.timeSubmissions(durations::add);
+        LOG.submit = message -> failed(Problem.unavailable("nobody answers", "repeat it"));
+
+        refusal(client.submit(SubmitRequest.getDefaultInstance()));
+        assertThat(durations).isEmpty();
+        refusal(submit(1));
+        assertThat(durations).singleElement().matches(nanos -> nanos > 0);
     }
 
     @Test

@@ -28,6 +28,23 @@ class MetricsTest {
     }
 
     @Test
+    void aHistogramExistsBeforeItsFirstValueAndCountsInSeconds() {
+        try (var metrics = new Metrics()) {
+            var durations = metrics.histogram("autonet.wait", "Waits");
+            assertThat(metrics.scrape()).contains("autonet_wait_seconds_bucket{le=\"+Inf\"} 0");
+
+            durations.accept(3_000_000);
+            durations.accept(7_000_000_000L);
+            assertThat(metrics.scrape())
+                    .contains(
+                            "autonet_wait_seconds_bucket{le=\"0.002\"} 0",
+                            "autonet_wait_seconds_bucket{le=\"5.0\"} 1",
+                            "autonet_wait_seconds_bucket{le=\"10.0\"} 2",
+                            "autonet_wait_seconds_sum 7.003");
+        }
+    }
+
+    @Test
     void aTableHasASeriesForEachRowThatIsThereAtAScrape() {
         var scrapes = new AtomicInteger();
         try (var metrics = new Metrics()) {
