@@ -16,7 +16,6 @@ import io.grpc.health.v1.Health;
 import io.grpc.health.v1.HealthHandlerFactory;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -25,7 +24,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.grpc.javadsl.ServerReflection;
 import org.apache.pekko.grpc.javadsl.ServiceHandler;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.ServerBinding;
@@ -83,12 +81,11 @@ public final class GrpcBinding {
                                 GatewayServiceHandlerFactory.create(endpoint, Statuses.mapper(), system),
                                 OverlayServiceHandlerFactory.create(nodes, Statuses.mapper(), system),
                                 HealthHandlerFactory.create(health, Statuses.mapper(), system),
-                                ServerReflection.create(
-                                        List.of(
-                                                GatewayService.description,
-                                                OverlayService.description,
-                                                Health.description),
-                                        system)),
+                                Reflection.of(
+                                        system,
+                                        GatewayService.description,
+                                        OverlayService.description,
+                                        Health.description)),
                         endpoint,
                         wires,
                         system));
@@ -115,7 +112,7 @@ public final class GrpcBinding {
                 TransportSettings.open(),
                 ServiceHandler.concatOrNotFound(
                         token.guard(OperatorServiceHandlerFactory.create(endpoint, Statuses.mapper(), system), system),
-                        ServerReflection.create(List.of(OperatorService.description), system)));
+                        Reflection.of(system, OperatorService.description)));
     }
 
     private static CompletionStage<GrpcBinding> bind(
