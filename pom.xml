@@ -22,11 +22,12 @@
     <pekko.version>1.7.0</pekko.version>
     <!-- Older than the other Pekko modules: cluster.conf turns the mixed-version check off for this one module. -->
     <pekko.discovery.version>1.2.1</pekko.discovery.version>
-    <pekko.http.version>1.3.0</pekko.http.version>
+    <!-- At least 1.4.2: earlier ones collect HTTP/2 headers of any size. -->
+    <pekko.http.version>1.4.2</pekko.http.version>
     <pekko.http.cors.version>1.1.0</pekko.http.cors.version>
     <pekko.grpc.version>1.1.1</pekko.grpc.version>
-    <!-- Newer than the one that pekko-grpc brings, which has CVE-2025-55163. -->
-    <grpc.version>1.75.0</grpc.version>
+    <!-- Newer than the one that pekko-grpc brings, whose Netty has CVE-2025-55163, CVE-2026-33871 and CVE-2026-47244. -->
+    <grpc.version>1.84.0</grpc.version>
     <pekko.cassandra.version>1.1.0</pekko.cassandra.version>
     <cassandra.driver.version>4.19.3</cassandra.driver.version>
     <protobuf.version>3.25.5</protobuf.version>
@@ -55,7 +56,7 @@
     <xz.version>1.12</xz.version>
     <parquet.version>1.18.2</parquet.version>
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
-    <netty.version>4.1.140.Final</netty.version>
+    <netty.version>4.1.141.Final</netty.version>
     <micrometer.version>1.16.9</micrometer.version>
     <!-- 2.2 needs Jackson 2.22 and a release candidate of Reactor. -->
     <mcp.version>2.0.1</mcp.version>
@@ -136,7 +137,7 @@
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
-        <version>33.4.8-jre</version>
+        <version>33.6.0-jre</version>
       </dependency>
       <dependency>
         <!-- gRPC's transport and web3j's HTTP client bring two versions. -->
@@ -147,17 +148,17 @@
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <version>2.13.1</version>
+        <version>2.14.0</version>
       </dependency>
       <dependency>
         <groupId>com.google.j2objc</groupId>
         <artifactId>j2objc-annotations</artifactId>
-        <version>3.0.0</version>
+        <version>3.1</version>
       </dependency>
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.42.0</version>
+        <version>2.50.0</version>
       </dependency>
       <dependency>
         <!-- web3j's HTTP client brings three versions. -->
@@ -184,10 +185,18 @@
       </dependency>
       <dependency>
         <groupId>org.apache.pekko</groupId>
-        <artifactId>pekko-http-bom_${scala.binary}</artifactId>
+        <artifactId>pekko-http_${scala.binary}</artifactId>
         <version>${pekko.http.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-http-core_${scala.binary}</artifactId>
+        <version>${pekko.http.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pekko</groupId>
+        <artifactId>pekko-parsing_${scala.binary}</artifactId>
+        <version>${pekko.http.version}</version>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
@@ -799,6 +808,8 @@
             <AUTONET_PROFILES>${project.build.directory}/test-profiles</AUTONET_PROFILES>
             <!-- A command's stderr must not depend on the machine's speed. -->
             <AUTONET_PROGRESS>quiet</AUTONET_PROGRESS>
+            <!-- A test must compute or buy its rows, whatever earlier tests have left in the user's cache. -->
+            <AUTONET_ANSWER_CACHE_GIB>0</AUTONET_ANSWER_CACHE_GIB>
           </environmentVariables>
           <excludedEnvironmentVariables>AUTONET_PROFILE</excludedEnvironmentVariables>
         </configuration>

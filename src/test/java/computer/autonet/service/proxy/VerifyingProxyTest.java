@@ -32,11 +32,13 @@ import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.node.NodeConfig;
+import computer.autonet.testkit.Http2Headers;
 import computer.autonet.testkit.NodeValidators;
 import computer.autonet.v1.GetAccountRequest;
 import computer.autonet.v1.GetNetworkRequest;
 import computer.autonet.v1.SubmitRequest;
 import java.lang.reflect.Proxy;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -87,6 +89,9 @@ class VerifyingProxyTest {
                     var proxy = new VerifyingProxy(validators.client(sometimesLying(node.api())), 0);
                     var remote = RemoteGateway.at(proxy.address(), Duration.ofMinutes(1))) {
                 assertThat(proxy.address().isLoopback()).isTrue();
+                var socket = new InetSocketAddress(
+                        proxy.address().host(), proxy.address().port());
+                assertThat(Http2Headers.areAnswered(socket, 128 << 10, false)).isFalse();
                 exercise(new NetworkClient(remote), account);
             }
         }

@@ -1,0 +1,37 @@
+package computer.autonet.gateway.grpc;
+
+import static computer.autonet.gateway.Answers.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import computer.autonet.gateway.TransportSettings;
+import computer.autonet.testkit.Http2Headers;
+import computer.autonet.testkit.TestSystems;
+import computer.autonet.v1.AskResponse;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Test;
+
+/** All gRPC ports of a node are opened by the same code. */
+class HeaderLimitTest {
+    @Test
+    void aGrpcPortRefusesOversizedHeadersBeforeTheyEndAndServesOtherConnections() throws IOException {
+        var config = ConfigFactory.parseString("pekko.http.server { enable-http2 = on, bind-timeout = 60s }");
+        var system = TestSystems.<Void>typed(
+                Behaviors.empty(), "headers", config.withFallback(ConfigFactory.defaultReference()));
+        try {
+            var answer = CompletableFuture.completedFuture(AskResponse.getDefaultInstance());
+            InetSocketAddress server = await(
+                            GrpcBinding.bindNodes(system, "127.0.0.1", 0, TransportSettings.open(), request -> answer))
+                    .address();
+
+            assertThat(Http2Headers.areAnswered(server, 128 << 10, false)).isFalse();
+            assertThat(Http2Headers.areAnswered(server, 4 << 10, true)).isTrue();
+        } finally {
+            system.terminate();
+            await(system.getWhenTerminated());
+        }
+    }
+}
