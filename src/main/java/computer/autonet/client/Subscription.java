@@ -98,7 +98,12 @@ public final class Subscription implements AutoCloseable {
         @Override
         public void onSubscribe(Flow.Subscription subscription) {
             stream = subscription;
-            subscription.request(1);
+            // A stream may begin after close(), which then had nothing to cancel.
+            if (closed) {
+                subscription.cancel();
+            } else {
+                subscription.request(1);
+            }
         }
 
         /** The next is asked for when this one has been taken, so that a slow consumer holds the node back. */

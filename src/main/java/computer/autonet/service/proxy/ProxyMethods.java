@@ -115,6 +115,7 @@ final class ProxyMethods {
         private final Function<Q, Flow.Publisher<? extends Message>> answers;
         private final AtomicBoolean requested = new AtomicBoolean();
         private volatile Flow.@Nullable Subscription source;
+        private volatile boolean cancelled;
 
         Download(ServerCall<Q, Message> call, Function<Q, Flow.Publisher<? extends Message>> answers) {
             this.call = call;
@@ -140,6 +141,7 @@ final class ProxyMethods {
 
         @Override
         public void onCancel() {
+            cancelled = true;
             Optional.ofNullable(source).ifPresent(Flow.Subscription::cancel);
         }
 
@@ -147,7 +149,12 @@ final class ProxyMethods {
             @Override
             public void onSubscribe(Flow.Subscription subscription) {
                 source = subscription;
-                onReady();
+                // The caller may have left before the stream began.
+                if (cancelled) {
+                    subscription.cancel();
+                } else {
+                    onReady();
+                }
             }
 
             @Override
