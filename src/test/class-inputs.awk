@@ -11,7 +11,8 @@ function scan(file,    line, folder, rest, name) {
   names(file, folder "package-info.java")
   while ((getline line < (root file)) > 0) {
     if (line ~ /^[ \t]*(\/?\*|\/\/)/) continue
-    if (line ~ /"(docs|deploy\/release|deploy\/wheels)["\/]|"[^" ]*[.]md"/) reads_docs[file] = 1
+    if (line ~ /"(docs|deploy\/release|deploy\/wheels)["\/]|"(README|CONTRIBUTING)[.]md"/) reads_docs[file] = 1
+    if (line ~ /"(contracts|deploy|examples|k8s|sdk|[.]github)\/[^" ]*[.]md"/) reads_docs[file] = 1
     if (line ~ /"src(\/test)?"\)|"src\/test\/java|"test", "java"|"ls-files"|Path[.]of\(("[.]"\)|""\)[.])|ClassFileImporter|AnalyzeClasses/) reads_all[file] = 1
     for (rest = line; match(rest, /([a-z][a-z0-9]*[.])*[A-Z][A-Za-z0-9_]*/); rest = substr(rest, RSTART + RLENGTH)) {
       name = substr(rest, RSTART, RLENGTH)
