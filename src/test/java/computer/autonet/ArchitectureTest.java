@@ -393,13 +393,17 @@ class ArchitectureTest {
     private static final DescribedPredicate<JavaClass> CLIENT_CODE = CLIENT_COMMANDS
             .or(belongToAnyOf(Predictor.class, RemoteModel.class, Samples.class))
             .or(HasName.Predicates.nameMatching(
-                    ".*[.]serve[.](Prediction(Output|Table|Csv)|PrintLimits|ExplanationColumns)([$].*)?"));
+                    ".*[.]serve[.](Prediction(Output|Table|Csv|Rows)|PrintLimits|ExplanationColumns)([$].*)?"));
 
     @ArchTest
     static final ArchRule clientCommands = classes()
             .that(CLIENT_CODE)
             .should()
-            .onlyDependOnClassesThat(CLIENT_CODE.or(resideInAnyPackage(packages("terminal", CLIENT_SIDE))));
+            .onlyDependOnClassesThat(CLIENT_CODE.or(resideInAnyPackage(packages("service.output", CLIENT_SIDE))));
+
+    @ArchTest
+    static final ArchRule output =
+            only("service.output", "terminal", "base", "com.fasterxml.jackson", "org.apache.parquet", "shaded.parquet");
 
     /** A query needs no actor system, which takes longer to start than the rest of the command. */
     @ArchTest

@@ -39,7 +39,8 @@ public final class CsvText {
         return FORMULA.matcher(cell).matches() && !LITERAL.matcher(cell).matches();
     }
 
-    private static String quoted(String cell) {
+    /** A cell in quotes, if it needs them. */
+    public static String quoted(String cell) {
         return cell.chars().anyMatch(c -> c == ',' || c == '"' || c < ' ') || !cell.equals(cell.strip())
                 ? '"' + cell.replace("\"", "\"\"") + '"'
                 : cell;

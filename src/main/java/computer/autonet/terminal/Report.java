@@ -3,6 +3,7 @@ package computer.autonet.terminal;
 import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -24,6 +25,14 @@ public final class Report {
         @Override
         public String toString() {
             return amount.toString();
+        }
+    }
+
+    /** A value that JSON nests, and that text shows as JSON. */
+    private record Nested(JsonNode json) {
+        @Override
+        public String toString() {
+            return json.toString();
         }
     }
 
@@ -70,6 +79,15 @@ public final class Report {
         return this;
     }
 
+    /** A value that stays nested in JSON, with its keys as they are. */
+    public Report withJson(String name, JsonNode value) {
+        return with(name, new Nested(value));
+    }
+
+    public boolean has(String name) {
+        return values.containsKey(name);
+    }
+
     public String json() {
         try {
             return TerminalText.escape(JSON.writeValueAsString(plain()));
@@ -101,6 +119,9 @@ public final class Report {
     private static Object plain(Object value) {
         if (value instanceof Report report) {
             return report.plain();
+        }
+        if (value instanceof Nested nested) {
+            return nested.json;
         }
         if (value instanceof List<?> list) {
             List<Object> plain = new ArrayList<>();

@@ -68,7 +68,8 @@ public final class PredictionOptions {
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "Write the predictions to this CSV file instead of printing them.")
+            description =
+                    "Write the predictions to this file instead of printing them: CSV, unless it ends in .parquet, .npy or .jsonl.")
     @Nullable
     Path out;
 

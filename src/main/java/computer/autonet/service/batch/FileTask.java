@@ -15,10 +15,23 @@ interface FileTask {
     /** Reads and checks the whole input. */
     void read(RowSpool rows, InputLines lines);
 
-    /** Refuses inputs whose results cannot be printed. */
+    /** Called before {@link #read} if the market is named, so that the rows must suit the function that it sells. */
+    default void keepFunction() {}
+
+    /** The model whose function answers the rows that were read. */
+    default JobModel answering(JobModel given) {
+        return given;
+    }
+
+    /** What {@link #read} and {@link #write} have counted, apart from the inputs that have an error. */
+    default InputCounts counts() {
+        return new InputCounts();
+    }
+
+    /** Refuses inputs whose results cannot be printed, or written in the output's format. */
     default void requireDeliverable(InputLines lines) {}
 
-    /** Checks that the output can be written before it asks for the {@code results}, which may cost money. */
+    /** Called after {@link #read}. Checks that the output can be written before it asks for the {@code results}, which may cost money. */
     void write(InputLines lines, Supplier<Iterator<RowResult>> results, Report report);
 
     /** Passes on the first results of a failed job as CSV, one input at a time. */

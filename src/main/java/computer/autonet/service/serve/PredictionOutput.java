@@ -2,13 +2,11 @@ package computer.autonet.service.serve;
 
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFiles;
+import computer.autonet.service.output.ResultFile;
+import computer.autonet.service.output.ResultFormat;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.OutputFile;
 import computer.autonet.terminal.Report;
-import java.io.BufferedOutputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +17,7 @@ import java.util.function.Function;
 /**
  * Where the predictions of {@code predict} and {@code infer} go, and in which form.
  *
- * @param out a CSV file; without it the rows become part of the report
+ * @param out a file in the format of its name; without it the rows become part of the report
  * @param errors whether rows may have failed, so that the table has a column for the reason
  */
 public record PredictionOutput(Optional<Path> out, boolean probabilities, boolean json, boolean errors) {
@@ -52,7 +50,18 @@ public record PredictionOutput(Optional<Path> out, boolean probabilities, boolea
         requireApplicable(model, input.keep());
         var table = new PredictionTable(model, probabilities, errors, progress);
         if (out.isPresent()) {
-            save(source, table, input.path(), out.get());
+            ResultFormat.check(
+                    out.get(),
+                    List.of(PredictionRows.main(model, probabilities)),
+                    !input.keep().isEmpty(),
+                    table::progress);
+            ResultFile.write(input.path(), out.get(), file -> {
+                if (ResultFormat.of(out.get()) == ResultFormat.CSV) {
+                    writeCsv(source, table, file);
+                } else {
+                    source.forEach(table::progress, new PredictionRows(model, table, errors, file)::add);
+                }
+            });
             table.summarize(report, json);
             report.with("file", out.get());
             return;
@@ -76,31 +85,9 @@ public record PredictionOutput(Optional<Path> out, boolean probabilities, boolea
         Predictor.requireKeepable(keep, model.images());
     }
 
-    private static void save(ResultSource source, PredictionTable table, Path input, Path csv) {
-        try {
-            if (Files.exists(csv) && Files.exists(input) && Files.isSameFile(csv, input)) {
-                throw CliException.users("FILE_NOT_WRITTEN", csv + " is the input", "choose another --out");
-            }
-            OutputFile.write(csv, draft -> {
-                write(source, table, draft);
-                return draft;
-            });
-        } catch (IOException e) {
-            throw CliException.io("FILE_NOT_WRITTEN", csv, e);
-        }
-    }
-
-    private static void write(ResultSource source, PredictionTable table, Path draft) throws IOException {
+    private static void writeCsv(ResultSource source, PredictionTable table, ResultFile file) {
         var csv = new PredictionCsv(table);
-        try (var file = new BufferedOutputStream(Files.newOutputStream(draft))) {
-            source.forEach(table::progress, result -> {
-                try {
-                    file.write(csv.add(result).getBytes(StandardCharsets.UTF_8));
-                } catch (IOException e) {
-                    throw CliException.io("FILE_NOT_WRITTEN", draft, e);
-                }
-            });
-        }
+        source.forEach(table::progress, result -> file.addBytes(csv.add(result).getBytes(StandardCharsets.UTF_8)));
         csv.finish();
     }
 }

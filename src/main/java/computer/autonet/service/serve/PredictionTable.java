@@ -94,14 +94,27 @@ public final class PredictionTable {
         return row;
     }
 
-    /** Scores the next prediction and returns its cells by column, the kept ones last. Every row has the same columns. */
-    Map<String, Object> addCells(Predictor.Result result, boolean forTerminal) {
-        Map<String, Object> row = score(result, result.output());
+    /** Scores the next prediction and returns the cells of its answer by column, without an embedding. */
+    Map<String, Object> addAnswer(Predictor.Result result) {
+        Map<String, Object> row = answer(result, embeddings ? new float[0] : result.output(), false);
+        row.remove("input");
+        row.remove(originColumn);
+        return row;
+    }
+
+    private Map<String, Object> answer(Predictor.Result result, float[] output, boolean forTerminal) {
+        Map<String, Object> row = score(result, output);
         for (int i = 0; probabilities && i < labels.size(); i++) {
             float probability = result.output()[i];
             row.put(PROBABILITY_PREFIX + labels.get(i), forTerminal ? rounded(probability) : probability);
         }
         ExplanationColumns.addCells(result, forTerminal, row);
+        return row;
+    }
+
+    /** Scores the next prediction and returns its cells by column, the kept ones last. Every row has the same columns. */
+    Map<String, Object> addCells(Predictor.Result result, boolean forTerminal) {
+        Map<String, Object> row = answer(result, result.output(), forTerminal);
         if (result.error().isPresent()) {
             row.replaceAll((column, cell) -> column.equals("input") || column.equals(originColumn) ? cell : "");
         }

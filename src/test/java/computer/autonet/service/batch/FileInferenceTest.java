@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -129,6 +130,45 @@ class FileInferenceTest {
                 .contains("INPUT_INVALID", "many")
                 .endsWith(",b");
         assertThat(mixed.get(4)).startsWith("3,5,,").contains("3 cells");
+    }
+
+    @Test
+    void batch10ATrainedModelWritesTheFormatOfItsOutputsName() throws IOException {
+        Path data = Files.writeString(folder.resolve("train.csv"), "x,y\n" + "1.5,a\n2.5,b\n".repeat(10));
+        Path model = folder.resolve("model");
+        ModelFolder.write(
+                model, LocalModels.train(data, ReadOptions.labelled("y"), Optional.empty()), LocalModels.CARD);
+        Path out = folder.resolve("out.jsonl");
+        Path array = folder.resolve("out.npy");
+
+        JsonNode printed = LocalModels.predict(model, data).at("/predictions/1");
+        LocalModels.predict(model, data, "--out", out, "--probabilities", "--keep=x");
+        LocalModels.predict(model, data, "--out", array, "--probabilities");
+
+        JsonNode row = json(Files.readAllLines(out).get(1));
+        assertThat(row.get("class")).isEqualTo(printed.get("class"));
+        assertThat(row.get("probability_b")).isEqualTo(printed.at("/probabilities/1"));
+        assertThat(row.at("/kept/x").asText()).isEqualTo("2.5");
+        assertThat(array).hasSize(128 + 20 * 2 * Float.BYTES);
+        assertThatThrownBy(() -> LocalModels.predict(model, data, "--out", array))
+                .hasMessageContainingAll("OPTIONS_INVALID", "--probabilities");
+    }
+
+    @Test
+    void batch11RowsWithAnErrorAreCountedByTheirCause() {
+        var counts = new InputCounts();
+        List<String> said = new ArrayList<>();
+        IntStream.range(2, 7).forEach(line -> counts.addFailed("" + line, "CONTEXT_EXCEEDED: long; cut"));
+        counts.addFailed("a.png", "INPUT_INVALID: damaged; replace it");
+
+        counts.warn(9, said::add);
+        counts.warn(9, said::add);
+
+        assertThat(said)
+                .containsExactly(
+                        "warning: in 5 of 9 inputs (lines 2, 3, 4, ...), the input is too long; its row in the result has the error",
+                        "warning: in 1 of 9 inputs (a.png), the input cannot be read; its row in the result has the error");
+        assertThat(counts.addTo(new Report()).json()).isEqualTo("{\"unreadableInputs\":1,\"overlongInputs\":5}");
     }
 
     @Test

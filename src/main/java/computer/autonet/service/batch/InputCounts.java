@@ -1,0 +1,86 @@
+package computer.autonet.service.batch;
+
+import computer.autonet.terminal.Report;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Counts the inputs that a model does not see whole, and the answers that are cut (BATCH-11). Its memory is bounded. */
+final class InputCounts {
+    private static final int MAX_CAUSES = 20;
+    private static final int LISTED_ORIGINS = 3;
+
+    enum Kind {
+        CUT("cut inputs"),
+        EMPTY("empty inputs"),
+        UNREADABLE("unreadable inputs"),
+        OVERLONG("overlong inputs"),
+        CUT_ANSWER("cut answers");
+
+        private final String key;
+
+        Kind(String key) {
+            this.key = key;
+        }
+    }
+
+    private record Cause(String problem, String remedy) {}
+
+    private static final class Tally {
+        final List<String> origins = new ArrayList<>();
+        long count;
+    }
+
+    private final Map<Kind, Long> totals = new EnumMap<>(Kind.class);
+    private final Map<Cause, Tally> untold = new LinkedHashMap<>();
+
+    /**
+     * Counts one input.
+     *
+     * @param origin its line, or the name of its image
+     * @param problem a clause about one input, such as "the text is cut to 256 tokens"
+     */
+    void add(Kind kind, String origin, String problem, String remedy) {
+        totals.merge(kind, 1L, Long::sum);
+        var cause = new Cause(problem, remedy);
+        if (untold.size() < MAX_CAUSES || untold.containsKey(cause)) {
+            Tally tally = untold.computeIfAbsent(cause, key -> new Tally());
+            if (tally.count++ < LISTED_ORIGINS) {
+                tally.origins.add(origin);
+            }
+        }
+    }
+
+    /** Counts an input that gets an error, {@code CODE: cause; remedy}, instead of a result. */
+    void addFailed(String origin, String error) {
+        String code = error.split(":", 2)[0];
+        String remedy = "its row in the result has the error";
+        if (code.equals("CONTEXT_EXCEEDED") || code.endsWith("TOO_LARGE")) {
+            add(Kind.OVERLONG, origin, "the input is too long", remedy);
+        } else if (error.contains("is empty")) {
+            add(Kind.EMPTY, origin, "the input is empty", remedy);
+        } else {
+            add(Kind.UNREADABLE, origin, "the input cannot be read", remedy);
+        }
+    }
+
+    /** Prints a warning for each cause that was counted since the last call. */
+    void warn(long inputs, Consumer<String> progress) {
+        untold.forEach((cause, tally) -> {
+            String unit = !tally.origins.get(0).matches("\\d+") ? "" : tally.count == 1 ? "line " : "lines ";
+            progress.accept("warning: in " + tally.count + " of " + Report.count(inputs, "input") + " (" + unit
+                    + String.join(", ", tally.origins) + (tally.count > LISTED_ORIGINS ? ", ..." : "") + "), "
+                    + cause.problem + "; " + cause.remedy);
+        });
+        untold.clear();
+    }
+
+    /** Adds the counts that are not zero. */
+    Report addTo(Report report) {
+        totals.forEach((kind, count) -> report.with(kind.key, count));
+        return report;
+    }
+}

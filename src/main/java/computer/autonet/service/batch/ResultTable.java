@@ -1,0 +1,211 @@
+package computer.autonet.service.batch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.CodedException;
+import computer.autonet.engine.batch.RowResult;
+import computer.autonet.service.output.ResultColumn;
+import computer.autonet.service.output.ResultFile;
+import computer.autonet.service.output.ResultFormat;
+import computer.autonet.service.output.ResultRow;
+import computer.autonet.service.output.ResultSchema;
+import computer.autonet.support.UserError;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Report;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Delivers a job's results, one row for each input: to {@code --out} in the format of its name, or else in the report. */
+final class ResultTable {
+    /** Printed results are held in memory. */
+    private static final int MAX_PRINTED = 1_000;
+
+    /** Columns whose printed names follow the report's own spelling. */
+    private static final Map<String, String> PRINTED_NAMES =
+            Map.of("prompt_tokens", "prompt tokens", "completion_tokens", "completion tokens");
+
+    private static final String BATCH_LINES = "the results of batch lines";
+
+    private final FileRequest request;
+    private final ResultLayout layout;
+    private final Consumer<String> progress;
+    private final boolean images;
+    private @Nullable ResultSchema schema;
+    private long count;
+    private long failed;
+
+    ResultTable(FileRequest request, ResultLayout layout, Consumer<String> progress) {
+        this(request, layout, progress, false);
+    }
+
+    private ResultTable(FileRequest request, ResultLayout layout, Consumer<String> progress, boolean images) {
+        this.request = request;
+        this.layout = layout;
+        this.progress = progress;
+        this.images = images;
+    }
+
+    /** For inputs whose origin is a file's name. */
+    static ResultTable ofImages(FileRequest request, ResultLayout layout, Consumer<String> progress) {
+        return new ResultTable(request, layout, progress, true);
+    }
+
+    /** Refuses results that cannot be printed, or that the format cannot hold. */
+    void requireDeliverable(InputLines lines) {
+        Optional<Path> out = request.output().out();
+        if (out.isPresent()) {
+            ResultFormat.check(
+                    out.get(), layout.columns(), !request.input().keep().isEmpty(), progress);
+        } else if (lines.count() > MAX_PRINTED) {
+            throw unprintable("more than " + MAX_PRINTED + " results");
+        }
+    }
+
+    private static CliException unprintable(String what) {
+        return CliException.users("INPUT_INVALID", what + " cannot be printed", "write them to a file with --out");
+    }
+
+    /** Creates the file before it asks for the {@code results}. */
+    void write(InputLines lines, Supplier<Iterator<RowResult>> results, Report report) {
+        Optional<Path> out = request.output().out();
+        if (out.isPresent()) {
+            ResultFile.write(
+                    request.input().path(), out.get(), file -> join(lines, results.get(), file::begin, file::add));
+            report.with("inputs", lines.count()).with("file", out.get());
+        } else {
+            List<Report> printed = new ArrayList<>();
+            join(lines, results.get(), known -> {}, row -> printed.add(printed(row)));
+            report.with("inputs", lines.count()).with("predictions", printed);
+        }
+        if (request.keepGoing()) {
+            report.with("failed", failed);
+        }
+    }
+
+    /** Writes one JSON value for each input, which may have an error and no outputs. */
+    static void writeJsonLines(
+            FileRequest request,
+            InputLines lines,
+            Supplier<Iterator<RowResult>> results,
+            Report report,
+            Consumer<String> progress,
+            BiFunction<InputLines.Line, List<Bytes>, JsonNode> json) {
+        Path out = request.output().out().orElseThrow(() -> unprintable(BATCH_LINES));
+        ResultFormat.checkJsonLines(out, BATCH_LINES, progress);
+        ResultFile.write(
+                request.input().path(),
+                out,
+                file -> lines.join(results.get(), (line, outputs) -> file.addJsonLine(json.apply(line, outputs))));
+        report.with("inputs", lines.count()).with("file", out);
+    }
+
+    /** The first answer shows the widths of the vectors, so the failed rows before it wait on disk. */
+    private void join(
+            InputLines lines, Iterator<RowResult> results, Consumer<ResultSchema> begin, Consumer<ResultRow> sink) {
+        try (var waiting = new InputLines()) {
+            List<String> kept = new ArrayList<>();
+            BiConsumer<InputLines.Line, List<@Nullable Object>> emit = (line, cells) -> {
+                failed += line.error().isEmpty() ? 0 : 1;
+                sink.accept(new ResultRow(count++, line.origin(), cells, line.error(), line.kept()));
+            };
+            Consumer<List<@Nullable Object>> start = first -> {
+                schema = new ResultSchema(images, withWidths(first), request.keepGoing(), kept);
+                begin.accept(schema);
+                waiting.join(Collections.emptyIterator(), (line, none) -> emit.accept(line, new ArrayList<>()));
+            };
+            lines.join(results, (given, outputs) -> {
+                List<@Nullable Object> cells = new ArrayList<>();
+                InputLines.Line line = answer(given, outputs, cells);
+                if (schema == null) {
+                    kept.clear();
+                    kept.addAll(line.kept().keySet());
+                    if (!line.error().isEmpty()) {
+                        waiting.add(line);
+                        return;
+                    }
+                    start.accept(cells);
+                }
+                requireWidths(cells);
+                emit.accept(line, cells);
+            });
+            if (schema == null) {
+                start.accept(new ArrayList<>());
+            }
+        }
+    }
+
+    /** Fills {@code cells}, or returns the line with an error and no rows. */
+    private InputLines.Line answer(InputLines.Line line, List<Bytes> outputs, List<@Nullable Object> cells) {
+        String error = line.error();
+        if (error.isEmpty()) {
+            try {
+                cells.addAll(layout.cells(line, outputs));
+                return line;
+            } catch (CodedException e) {
+                if (!request.keepGoing()) {
+                    throw FileInference.badRow(request, (images ? "" : "line ") + line.origin(), e);
+                }
+                error = InputLines.message(e);
+            }
+        }
+        return new InputLines.Line(line.origin(), line.truth(), line.kept(), 0, error);
+    }
+
+    private List<ResultColumn> withWidths(List<@Nullable Object> cells) {
+        List<ResultColumn> columns = new ArrayList<>(layout.columns());
+        for (int i = 0; i < cells.size(); i++) {
+            if (cells.get(i) instanceof float[] vector) {
+                columns.set(i, columns.get(i).withWidth(vector.length));
+            }
+        }
+        return columns;
+    }
+
+    private void requireWidths(List<@Nullable Object> cells) {
+        List<ResultColumn> columns = Objects.requireNonNull(schema).answer();
+        for (int i = 0; i < cells.size(); i++) {
+            if (cells.get(i) instanceof float[] vector
+                    && vector.length != columns.get(i).width()) {
+                throw new UserError(
+                        "ANSWER_INVALID",
+                        "the providers' vectors differ in size",
+                        "find the false ones by running the command again with --check 100%");
+            }
+        }
+    }
+
+    private Report printed(ResultRow row) {
+        ResultSchema known = Objects.requireNonNull(schema);
+        List<@Nullable Object> cells = known.cells(row);
+        var printed = new Report();
+        for (int i = 0; i < (request.output().json() ? known.firstKept() : cells.size()); i++) {
+            ResultColumn column = known.columns().get(i);
+            String name = i >= known.firstKept()
+                    ? column.name()
+                    : PRINTED_NAMES.getOrDefault(column.name(), column.name().replace(' ', '_'));
+            Object cell = cells.get(i);
+            if (cell instanceof float[] vector) {
+                printed.with(name, (Object) IntStream.range(0, vector.length)
+                        .mapToObj(at -> vector[at])
+                        .toList());
+            } else if (cell instanceof List || cell instanceof JsonNode) {
+                printed.withJson(name, column.toJson(cell));
+            } else if (cell != null) {
+                printed.with(name, cell);
+            }
+        }
+        return printed.withObject("kept", row.kept());
+    }
+}

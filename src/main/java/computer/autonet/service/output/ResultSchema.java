@@ -1,0 +1,84 @@
+package computer.autonet.service.output;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The columns of a result: the input's number and origin, the answer, the error if rows may fail, and the kept columns. */
+public final class ResultSchema {
+    private final boolean images;
+    private final boolean errors;
+    private final List<String> kept;
+    private final List<ResultColumn> columns = new ArrayList<>();
+    private final int answerColumns;
+
+    /** A name that is taken gets the prefix {@code answer_}, or {@code input_} if it is a kept column's. */
+    public ResultSchema(boolean images, List<ResultColumn> answer, boolean errors, Collection<String> kept) {
+        this.images = images;
+        this.errors = errors;
+        this.kept = List.copyOf(kept);
+        answerColumns = answer.size();
+        columns.add(ResultColumn.integer("input"));
+        columns.add(images ? ResultColumn.text("file") : ResultColumn.integer("line"));
+        Set<String> taken = new HashSet<>(List.of("input", columns.get(1).name(), "error", "kept"));
+        List<String> names = answer.stream().map(ResultColumn::name).toList();
+        answer.forEach(column -> columns.add(column.named(take(column.name(), "answer_", names, taken))));
+        taken.remove("kept");
+        if (errors) {
+            columns.add(ResultColumn.text("error"));
+        } else {
+            taken.remove("error");
+        }
+        answer().stream().flatMap(ResultSchema::csvNames).forEach(taken::add);
+        kept.forEach(name -> columns.add(ResultColumn.text(take(name, "input_", this.kept, taken))));
+    }
+
+    private static String take(String wanted, String prefix, List<String> siblings, Set<String> taken) {
+        String name = wanted;
+        while (taken.contains(name) || (!name.equals(wanted) && siblings.contains(name))) {
+            name = prefix + name;
+        }
+        taken.add(name);
+        return name;
+    }
+
+    static Stream<String> csvNames(ResultColumn column) {
+        return column.type() == ResultColumn.Type.VECTOR
+                ? IntStream.range(0, column.width()).mapToObj(i -> "e" + i)
+                : Stream.of(column.name());
+    }
+
+    public List<ResultColumn> columns() {
+        return Collections.unmodifiableList(columns);
+    }
+
+    public List<ResultColumn> answer() {
+        return columns().subList(2, 2 + answerColumns);
+    }
+
+    /** The index of the first kept column. */
+    public int firstKept() {
+        return columns.size() - kept.size();
+    }
+
+    /** One cell for each of the {@link #columns}. */
+    public List<@Nullable Object> cells(ResultRow row) {
+        List<@Nullable Object> cells = new ArrayList<>();
+        cells.add(row.input());
+        cells.add(images ? row.origin() : (Object) Long.valueOf(row.origin()));
+        for (int i = 0; i < answerColumns; i++) {
+            cells.add(row.failed() ? null : row.answer().get(i));
+        }
+        if (errors) {
+            cells.add(row.failed() ? row.error() : null);
+        }
+        kept.forEach(name -> cells.add(row.kept().get(name)));
+        return cells;
+    }
+}
