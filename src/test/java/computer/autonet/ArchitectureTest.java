@@ -580,6 +580,7 @@ class ArchitectureTest {
             "base",
             ROOT + "protocol.learning",
             ROOT + "ml.data",
+            ROOT + "ml.grammar",
             ROOT + "ml.language",
             ROOT + "ml.model",
             "com.fasterxml.jackson");
