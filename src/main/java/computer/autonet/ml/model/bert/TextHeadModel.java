@@ -1,5 +1,8 @@
 package computer.autonet.ml.model.bert;
 
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Function;
+
 import computer.autonet.ml.model.DeclaredHead;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.KnownAnswer;
@@ -36,7 +39,7 @@ public final class TextHeadModel {
     private final TextBackbone.Layers encoder;
     private final HeadLayers head;
     private final Objective objective;
-    private final Backend backend;
+    private final int threads;
 
     /** Empty if each token has its own logits. */
     private final Optional<Pooling> pooling;
@@ -65,52 +68,48 @@ public final class TextHeadModel {
             frozen.declare(Map.of(SECOND_TYPE, new int[] {1, shape.width()}));
         }
         frozen.load();
-        backend = Backend.cpu(threads);
+        this.threads = threads;
     }
 
     /** The embeddings of the encoder under the head. The two share their weights. */
     public SentenceEncoder embeddings() {
-        return SentenceEncoder.of(new PooledEncoder(shape, encoder, 0, Pooling.MEAN), backend);
+        return SentenceEncoder.of(new PooledEncoder(shape, encoder, 0, Pooling.MEAN), Backend.cpu(threads));
     }
 
     /**
      * For a sequence head: the probabilities or the score of each input. All are NaN if a logit is not finite.
      *
-     * @param beforeBatch may throw to cancel the rest
+     * @param beforeBatch may throw to cancel the rest, and is called on any thread
      */
     public List<float[]> predict(List<TokenRows.Input> inputs, Runnable beforeBatch) {
-        List<float[]> predictions = new ArrayList<>();
-        forEachRow(inputs, beforeBatch, predictions::add);
-        return predictions;
+        return compute(inputs, beforeBatch, rows -> rows.get(0));
     }
 
     /** For a token head: the most probable class of each token of each input. */
     public List<List<TokenRows.Label>> label(List<TokenRows.Input> inputs, Runnable beforeBatch) {
-        List<TokenRows.Label> labels = new ArrayList<>();
-        forEachRow(inputs, beforeBatch, probabilities -> {
-            int best = TrainableModel.mostProbable(probabilities);
-            labels.add(new TokenRows.Label(best, probabilities[best]));
-        });
-        List<List<TokenRows.Label>> byInput = new ArrayList<>();
-        int start = 0;
-        for (TokenRows.Input input : inputs) {
-            byInput.add(labels.subList(start, start + input.ids().length));
-            start += input.ids().length;
-        }
-        return byInput;
+        return compute(inputs, beforeBatch, rows -> rows.stream()
+                .map(probabilities -> {
+                    int best = TrainableModel.mostProbable(probabilities);
+                    return new TokenRows.Label(best, probabilities[best]);
+                })
+                .toList());
     }
 
-    private void forEachRow(List<TokenRows.Input> inputs, Runnable beforeBatch, Consumer<float[]> predictions) {
-        for (int[] part : NeuralNetwork.split(
-                IntStream.range(0, inputs.size()).toArray(),
-                i -> inputs.get(i).ids().length,
-                BertNetwork.MICRO_BATCH_TOKENS)) {
+    /** {@code result} gets the predictions of one input: one, or one for each token. */
+    private <R> List<R> compute(List<TokenRows.Input> inputs, Runnable beforeBatch, Function<List<float[]>, R> result) {
+        int[] lengths = inputs.stream().mapToInt(input -> input.ids().length).toArray();
+        var results = new AtomicReferenceArray<R>(inputs.size());
+        new SequencePasses(threads).run(lengths, (ops, part) -> {
             beforeBatch.run();
-            List<TokenRows.Input> batch =
-                    Arrays.stream(part).mapToObj(inputs::get).toList();
-            DeclaredHead.predictions(objective, backend.run(ops -> logits(ops, batch)))
-                    .forEach(predictions);
-        }
+            List<float[]> rows = DeclaredHead.predictions(objective, logits(ops, Arrays.stream(part).mapToObj(inputs::get).toList()));
+            int start = 0;
+            for (int input : part) {
+                int end = start + (pooling.isPresent() ? 1 : lengths[input]);
+                results.set(input, result.apply(rows.subList(start, end)));
+                start = end;
+            }
+        });
+        return IntStream.range(0, inputs.size()).mapToObj(results::get).toList();
     }
 
     private <T> float[] logits(Ops<T> ops, List<TokenRows.Input> inputs) {
