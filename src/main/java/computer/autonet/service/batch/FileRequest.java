@@ -85,8 +85,10 @@ public record FileRequest(
                 input.decimalComma().isPresent() || input.dateOrder().isPresent(),
                 "--decimal and --date-order do not apply to texts",
                 "leave them out");
-        refuseIf(head.isPresent(), "a file cannot be run through a text head", "add --embed");
-        return new TextTask(model, this, progress);
+        if (model.generates()) {
+            return new TextTask(model, this, progress);
+        }
+        return embedsTexts ? new EmbeddingTask(model, this, progress) : new TextHeadTask(model, this, progress);
     }
 
     /** A market or a published id names one function, which the settings cannot change. */

@@ -32,9 +32,6 @@ final class PredictionTask implements FileTask {
     private final Predictor reader;
     private final PredictionOutput.Shape shape;
 
-    /** Also records notes for the report, while {@link #write} runs. */
-    private Consumer<String> notes;
-
     /** Any of the inputs, for their schema. */
     private @Nullable EncodedExamples examples;
 
@@ -42,7 +39,6 @@ final class PredictionTask implements FileTask {
         this.model = model;
         this.request = request;
         this.progress = progress;
-        notes = progress;
         reader = new Predictor(
                 (ModelManifest) model.definition(), model.preprocessing().get(), inputs -> {
                     throw new IllegalStateException("this predictor only reads");
@@ -66,7 +62,7 @@ final class PredictionTask implements FileTask {
         };
         int outputs = ModelFormats.outputs(model.definition());
         int answerBytes = outputs == 0 ? ModelFormats.EMBEDDING_BYTES : outputs * Float.BYTES;
-        reader.read(request.input(), InputLines.sink(request.keepGoing(), notes, add), batch -> {
+        reader.read(request.input(), InputLines.sink(request.keepGoing(), progress, add), batch -> {
             examples = batch.inputs();
             for (int i = 0; i < batch.inputs().count(); i++) {
                 add.accept(new InputLines.Line(
@@ -85,10 +81,7 @@ final class PredictionTask implements FileTask {
 
     @Override
     public void write(InputLines lines, Supplier<Iterator<RowResult>> results, Report report) {
-        request.output().deliver(shape, request.input(), report, progress, (recording, sink) -> {
-            notes = recording;
-            join(lines, results.get(), sink);
-        });
+        request.output().deliver(shape, request.input(), report, progress, (recording, sink) -> join(lines, results.get(), sink));
     }
 
     @Override

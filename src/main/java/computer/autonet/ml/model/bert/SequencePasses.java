@@ -1,15 +1,15 @@
 package computer.autonet.ml.model.bert;
 
+import computer.autonet.ml.model.NeuralNetwork;
+import computer.autonet.ml.tensor.CpuOps;
+import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.ParallelLoop;
 import java.util.Arrays;
 import java.util.Comparator;
-import computer.autonet.ml.tensor.CpuOps;
-import java.util.stream.IntStream;
 import java.util.IntSummaryStatistics;
 import java.util.List;
-import computer.autonet.ml.model.NeuralNetwork;
-import computer.autonet.ml.tensor.Ops;
 import java.util.Optional;
-import computer.autonet.ml.tensor.ParallelLoop;
+import java.util.stream.IntStream;
 
 /**
  * Divides independent sequences into forward passes. If there are enough, each thread runs whole passes of its own, so that
@@ -30,7 +30,8 @@ record SequencePasses(int threads) {
         if (shares.isEmpty()) {
             run(IntStream.range(0, lengths.length).toArray(), lengths, threads, pass);
         } else {
-            new ParallelLoop(threads).runEach(threads, Long.MAX_VALUE, share -> run(shares.get().get(share), lengths, 1, pass));
+            new ParallelLoop(threads)
+                    .runEach(threads, Long.MAX_VALUE, share -> run(shares.get().get(share), lengths, 1, pass));
         }
     }
 
@@ -43,20 +44,28 @@ record SequencePasses(int threads) {
     /** The sequences of each thread; empty if the shares would be small or uneven, or if simultaneous passes would be large. */
     private Optional<List<int[]>> evenShares(int[] lengths) {
         IntSummaryStatistics tokens = Arrays.stream(lengths).summaryStatistics();
-        if (threads == 1 || tokens.getSum() < (long) MIN_TOKENS_PER_THREAD * threads || tokens.getMax() > BertNetwork.MICRO_BATCH_TOKENS) {
+        if (threads == 1
+                || tokens.getSum() < (long) MIN_TOKENS_PER_THREAD * threads
+                || tokens.getMax() > BertNetwork.MICRO_BATCH_TOKENS) {
             return Optional.empty();
         }
         int[] loads = new int[threads];
         int[] owners = new int[lengths.length];
-        IntStream.range(0, lengths.length).boxed().sorted(Comparator.comparingInt(i -> -lengths[i])).forEachOrdered(i -> {
-            owners[i] = IntStream.range(0, threads).reduce(0, (least, thread) -> loads[thread] < loads[least] ? thread : least);
-            loads[owners[i]] += lengths[i];
-        });
+        IntStream.range(0, lengths.length)
+                .boxed()
+                .sorted(Comparator.comparingInt(i -> -lengths[i]))
+                .forEachOrdered(i -> {
+                    owners[i] = IntStream.range(0, threads)
+                            .reduce(0, (least, thread) -> loads[thread] < loads[least] ? thread : least);
+                    loads[owners[i]] += lengths[i];
+                });
         // The busiest thread may have an eighth more than the mean.
         return 8L * threads * Arrays.stream(loads).max().orElseThrow() > 9 * tokens.getSum()
                 ? Optional.empty()
                 : Optional.of(IntStream.range(0, threads)
-                        .mapToObj(thread -> IntStream.range(0, lengths.length).filter(i -> owners[i] == thread).toArray())
+                        .mapToObj(thread -> IntStream.range(0, lengths.length)
+                                .filter(i -> owners[i] == thread)
+                                .toArray())
                         .toList());
     }
 }

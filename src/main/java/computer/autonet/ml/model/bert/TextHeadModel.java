@@ -1,13 +1,9 @@
 package computer.autonet.ml.model.bert;
 
-import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.function.Function;
-
 import computer.autonet.ml.model.DeclaredHead;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.KnownAnswer;
 import computer.autonet.ml.model.ModelSettings;
-import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.Objective;
 import computer.autonet.ml.model.PackedSequences;
 import computer.autonet.ml.model.TextBackbone;
@@ -24,7 +20,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -87,12 +84,15 @@ public final class TextHeadModel {
 
     /** For a token head: the most probable class of each token of each input. */
     public List<List<TokenRows.Label>> label(List<TokenRows.Input> inputs, Runnable beforeBatch) {
-        return compute(inputs, beforeBatch, rows -> rows.stream()
-                .map(probabilities -> {
-                    int best = TrainableModel.mostProbable(probabilities);
-                    return new TokenRows.Label(best, probabilities[best]);
-                })
-                .toList());
+        return compute(
+                inputs,
+                beforeBatch,
+                rows -> rows.stream()
+                        .map(probabilities -> {
+                            int best = TrainableModel.mostProbable(probabilities);
+                            return new TokenRows.Label(best, probabilities[best]);
+                        })
+                        .toList());
     }
 
     /** {@code result} gets the predictions of one input: one, or one for each token. */
@@ -101,7 +101,9 @@ public final class TextHeadModel {
         var results = new AtomicReferenceArray<R>(inputs.size());
         new SequencePasses(threads).run(lengths, (ops, part) -> {
             beforeBatch.run();
-            List<float[]> rows = DeclaredHead.predictions(objective, logits(ops, Arrays.stream(part).mapToObj(inputs::get).toList()));
+            List<float[]> rows = DeclaredHead.predictions(
+                    objective,
+                    logits(ops, Arrays.stream(part).mapToObj(inputs::get).toList()));
             int start = 0;
             for (int input : part) {
                 int end = start + (pooling.isPresent() ? 1 : lengths[input]);

@@ -1,0 +1,191 @@
+package computer.autonet.service.batch;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.CodedException;
+import computer.autonet.engine.batch.BatchRow;
+import computer.autonet.engine.batch.PieceFormat;
+import computer.autonet.engine.batch.RowResult;
+import computer.autonet.engine.batch.RowSpool;
+import computer.autonet.ml.data.dataset.EncoderInputs;
+import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.data.text.InputTokenizer;
+import computer.autonet.ml.inference.EmbeddingDefaults;
+import computer.autonet.ml.model.TextBackbone;
+import computer.autonet.ml.model.bert.Backbones;
+import computer.autonet.ml.model.bert.BertFamily;
+import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.service.output.ResultColumn;
+import computer.autonet.service.serve.EmbeddingRequest;
+import computer.autonet.terminal.Report;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Embeds each text of a file. The prefix and the dimensions are applied on this machine, so they need no other function. */
+final class EmbeddingTask implements FileTask, ResultLayout {
+    private static final List<String> URLS = List.of("/v1/embeddings");
+
+    private final FileRequest request;
+    private final Consumer<String> progress;
+    private final InputCounts counts = new InputCounts();
+    private final ResultTable table;
+    private final Map<String, byte[]> files;
+
+    /** Empty for a model that cannot embed, which gives each row an error. */
+    private final Optional<TextBackbone> backbone;
+
+    private final String prefix;
+    private final OptionalInt dimensions;
+    private boolean batchLines;
+
+    EmbeddingTask(JobModel model, FileRequest request, Consumer<String> progress) {
+        this.request = request;
+        this.progress = progress;
+        table = new ResultTable(request, this, progress);
+        files = files(model, progress);
+        backbone = Optional.of((ModelManifest) model.definition())
+                .filter(manifest -> manifest.family().equals(new BertFamily().name()))
+                .map(Backbones::of);
+        EncoderSettings settings = request.encoder();
+        FileRequest.refuseIf(
+                settings.dimensions().orElse(0) > width(),
+                "--dimensions is above the model's " + width(),
+                "give at most that");
+        EmbeddingDefaults declared = EmbeddingDefaults.from(files);
+        prefix = settings.prefix().orElse(declared.prefix());
+        dimensions = settings.dimensions().isPresent() ? settings.dimensions() : declared.dimensions();
+        if (settings.prefix().isEmpty() && !prefix.isEmpty()) {
+            progress.accept("note: each text gets the model's default prefix " + EmbeddingDefaults.quote(prefix)
+                    + "; --prefix replaces it");
+        }
+        if (settings.dimensions().isEmpty() && dimensions.orElse(width()) < width()) {
+            progress.accept("note: the vectors are shortened to the model's truncate_dim of " + dimensions.getAsInt()
+                    + "; --dimensions " + width() + " keeps them whole");
+        }
+    }
+
+    /** A confidential model's market also sells to buyers who cannot read its files. */
+    private static Map<String, byte[]> files(JobModel model, Consumer<String> progress) {
+        try {
+            return model.preprocessing().get();
+        } catch (CodedException e) {
+            if (!e.code().equals("MODEL_CONFIDENTIAL")) {
+                throw e;
+            }
+            progress.accept("note: the model's tokenizer is confidential, so texts that it cuts are not counted");
+            return Map.of();
+        }
+    }
+
+    private int width() {
+        return backbone.map(TextBackbone::width).orElse(Integer.MAX_VALUE);
+    }
+
+    @Override
+    public PieceFormat format() {
+        return ModelFormats.embeddings();
+    }
+
+    @Override
+    public InputCounts counts() {
+        return counts;
+    }
+
+    @Override
+    public void read(RowSpool rows, InputLines lines) {
+        Optional<InputTokenizer> tokenizer = backbone.filter(known -> files.containsKey(ModelHub.TOKENIZER))
+                .map(known -> new InputTokenizer(files, Backbones.maxTokens(known)));
+        try (var reader = new EncoderReader(request, tokenizer, counts, progress)) {
+            reader.open(lines, file -> {
+                batchLines = reader.hasBatchLines(file);
+                if (batchLines) {
+                    BatchLines.read(
+                            file,
+                            request,
+                            URLS,
+                            rows,
+                            lines,
+                            line -> rows(
+                                    reader,
+                                    line.line(),
+                                    EmbeddingRequest.ofBatchLine(line.body(), width())
+                                            .texts()));
+                    return;
+                }
+                EncoderInputs.read(file, request.input(), EncoderInputs.Pairs.NEVER, Optional.empty(), row -> {
+                    rows(reader, row.line(), List.of(row.text())).forEach(rows::add);
+                    lines.add(new InputLines.Line(Long.toString(row.line()), "", row.kept(), 1, ""));
+                });
+            });
+        }
+    }
+
+    private List<BatchRow> rows(EncoderReader reader, long line, List<String> texts) {
+        var unused = reader.tokenize(line, Optional.empty(), prefix, texts, input -> {});
+        return texts.stream()
+                .map(text -> new BatchRow(PieceRows.text(prefix + text), 1, ModelFormats.EMBEDDING_BYTES, Bytes.EMPTY))
+                .toList();
+    }
+
+    @Override
+    public void requireDeliverable(InputLines lines) {
+        if (!batchLines) {
+            table.requireDeliverable(lines);
+        }
+    }
+
+    @Override
+    public void write(InputLines lines, Supplier<Iterator<RowResult>> results, Report report) {
+        if (batchLines) {
+            ResultTable.writeJsonLines(
+                    request,
+                    lines,
+                    results,
+                    report,
+                    progress,
+                    (line, outputs) ->
+                            BatchLines.response(line, outputs, (asked, body) -> answer(asked, outputs, body)));
+        } else {
+            table.write(lines, results, report);
+        }
+    }
+
+    private void answer(BatchLines.Request line, List<Bytes> outputs, ObjectNode body) {
+        EmbeddingRequest asked = EmbeddingRequest.ofBatchLine(line.body(), width());
+        List<PieceRows.Embedding> embeddings =
+                outputs.stream().map(EmbeddingTask::embedding).toList();
+        asked.answer(
+                body,
+                embeddings.stream()
+                        .map(each -> shorten(each, asked.dimensions().isPresent() ? asked.dimensions() : dimensions))
+                        .toList(),
+                embeddings.stream().mapToLong(PieceRows.Embedding::tokens).sum());
+    }
+
+    @Override
+    public List<ResultColumn> columns() {
+        return List.of(ResultColumn.vector("embedding"));
+    }
+
+    @Override
+    public List<@Nullable Object> cells(InputLines.Line line, List<Bytes> outputs) {
+        return Collections.singletonList(shorten(embedding(outputs.get(0)), dimensions));
+    }
+
+    private static PieceRows.Embedding embedding(Bytes output) {
+        return PieceRows.embedding(output).orElseThrow();
+    }
+
+    private float[] shorten(PieceRows.Embedding embedding, OptionalInt wanted) {
+        return EmbeddingDefaults.shorten(
+                embedding.vector(), wanted, request.encoder().normalize());
+    }
+}

@@ -1,0 +1,92 @@
+package computer.autonet.service.batch;
+
+import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.dataset.TextInputs;
+import computer.autonet.ml.data.text.InputTokenizer;
+import computer.autonet.port.market.TokenRows;
+import computer.autonet.port.training.DataFileException;
+import computer.autonet.service.serve.Predictor;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Reads the input of a job for a text encoder, and counts the texts that it will not see whole (BATCH-11). */
+final class EncoderReader implements AutoCloseable {
+    private final FileRequest request;
+    private final InputCounts counts;
+    private final Consumer<String> progress;
+
+    /** Empty if the model's files are not at hand. */
+    private final Optional<InputTokenizer> tokenizer;
+
+    EncoderReader(
+            FileRequest request, Optional<InputTokenizer> tokenizer, InputCounts counts, Consumer<String> progress) {
+        this.request = request;
+        this.tokenizer = tokenizer;
+        this.counts = counts;
+        this.progress = progress;
+    }
+
+    /** Opens the input. With --keep-going, a row that cannot be parsed becomes a line with an error. */
+    void open(InputLines lines, Consumer<DataFile> reader) {
+        try {
+            TextInputs.open(request.input(), InputLines.sink(request.keepGoing(), progress, lines::add), reader);
+        } catch (DataFileException e) {
+            throw Predictor.inputError(e);
+        }
+        tokenizer
+                .flatMap(InputTokenizer::problem)
+                .ifPresent(problem -> progress.accept("warning: " + problem + "; use a model for this language"));
+    }
+
+    boolean hasBatchLines(DataFile file) {
+        return request.input().text().isEmpty() && request.encoder().query().isEmpty() && BatchLines.areIn(file);
+    }
+
+    /**
+     * Tokenizes the texts of one input, and counts the input once for each kind of loss.
+     *
+     * @param prefix for each text
+     * @param check may refuse the input, which is then not counted here
+     * @return nothing without a tokenizer
+     */
+    List<TokenRows.Input> tokenize(
+            long line, Optional<String> query, String prefix, List<String> texts, Consumer<TokenRows.Input> check) {
+        List<InputTokenizer.Tokenized> tokenized = tokenizer.stream()
+                .flatMap(known -> texts.stream().map(text -> known.encode(query, prefix + text)))
+                .toList();
+        List<TokenRows.Input> inputs =
+                tokenized.stream().map(InputTokenizer.Tokenized::input).toList();
+        inputs.forEach(check);
+        String origin = Long.toString(line);
+        if (Stream.concat(query.stream(), texts.stream()).anyMatch(String::isBlank)) {
+            counts.add(
+                    InputCounts.Kind.EMPTY,
+                    origin,
+                    "a text is empty, missing, or a list or object, and is computed as the empty text",
+                    "remove such rows, or check the column");
+        }
+        if (tokenized.stream().anyMatch(InputTokenizer.Tokenized::cut)) {
+            counts.add(
+                    InputCounts.Kind.CUT,
+                    origin,
+                    "the " + (query.isPresent() ? "pair" : "text") + " is cut to the model's "
+                            + tokenizer.orElseThrow().maxTokens() + " tokens",
+                    "split long texts");
+        }
+        if (tokenized.stream().anyMatch(InputTokenizer.Tokenized::unreadable)) {
+            counts.add(
+                    InputCounts.Kind.UNREADABLE,
+                    origin,
+                    "most words are unknown to the model",
+                    "check the language and the encoding");
+        }
+        return inputs;
+    }
+
+    @Override
+    public void close() {
+        tokenizer.ifPresent(InputTokenizer::close);
+    }
+}

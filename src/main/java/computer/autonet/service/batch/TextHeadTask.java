@@ -1,0 +1,195 @@
+package computer.autonet.service.batch;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.engine.batch.BatchRow;
+import computer.autonet.engine.batch.PieceFormat;
+import computer.autonet.engine.batch.RowResult;
+import computer.autonet.engine.batch.RowSpool;
+import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.dataset.EncoderInputs;
+import computer.autonet.ml.data.text.InputTokenizer;
+import computer.autonet.ml.inference.PretrainedHeads;
+import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.market.PretrainedHead;
+import computer.autonet.port.market.TokenRows;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.service.serve.RerankRequest;
+import computer.autonet.support.UserError;
+import computer.autonet.terminal.Report;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Classifies, scores or tags each text of a file with a pretrained model's own head. Texts are tokenized on this machine (FUNC-07). */
+final class TextHeadTask implements FileTask {
+    private static final List<String> URLS = List.of("/v1/rerank");
+
+    private final JobModel model;
+    private final FileRequest request;
+    private final Consumer<String> progress;
+    private final InputCounts counts = new InputCounts();
+    private final Map<String, byte[]> files;
+    private final List<String> labels;
+    private final ExampleSchema.Tokens limits;
+    private final ExampleSchema.Target target;
+    private final boolean tagsTokens;
+    private final ResultTable table;
+    private boolean batchLines;
+
+    /** Open while entities are written. */
+    private @Nullable InputTokenizer splitter;
+
+    TextHeadTask(JobModel model, FileRequest request, Consumer<String> progress) {
+        this.model = model;
+        this.request = request;
+        this.progress = progress;
+        ExampleSchema schema = model.definition().schema();
+        files = model.preprocessing().get();
+        labels = PretrainedHeads.labels(schema, files);
+        limits = (ExampleSchema.Tokens) schema.input();
+        target = schema.target();
+        tagsTokens = model.head().orElseThrow() == PretrainedHead.TOKEN;
+        table = new ResultTable(request, layout(), progress);
+    }
+
+    private boolean scores() {
+        return target instanceof ExampleSchema.Regression;
+    }
+
+    private InputTokenizer tokenizer() {
+        return new InputTokenizer(files, limits.maxLength());
+    }
+
+    @Override
+    public PieceFormat format() {
+        return tagsTokens
+                ? ModelFormats.tokenLabels(labels.size())
+                : ModelFormats.predictions(model.definition(), true);
+    }
+
+    @Override
+    public InputCounts counts() {
+        return counts;
+    }
+
+    @Override
+    public void read(RowSpool rows, InputLines lines) {
+        try (var reader = new EncoderReader(request, Optional.of(tokenizer()), counts, progress)) {
+            reader.open(lines, file -> {
+                batchLines = reader.hasBatchLines(file);
+                if (batchLines) {
+                    readBatchLines(reader, file, rows, lines);
+                } else {
+                    EncoderInputs.read(
+                            file,
+                            request.input(),
+                            pairs(),
+                            request.encoder().query(),
+                            row -> add(reader, row, rows, lines));
+                }
+            });
+        }
+    }
+
+    private EncoderInputs.Pairs pairs() {
+        if (tagsTokens) {
+            return EncoderInputs.Pairs.NEVER;
+        }
+        return scores() ? EncoderInputs.Pairs.USUALLY : EncoderInputs.Pairs.IF_NAMED;
+    }
+
+    private void readBatchLines(EncoderReader reader, DataFile file, RowSpool rows, InputLines lines) {
+        FileRequest.refuseIf(
+                !scores(),
+                "this model's head answers no batch lines",
+                "give a table of texts, or add --embed for /v1/embeddings");
+        BatchLines.read(file, request, URLS, rows, lines, line -> {
+            RerankRequest asked = RerankRequest.ofBatchLine(line.body());
+            return rows(reader, line.line(), Optional.of(asked.query()), asked.documents());
+        });
+    }
+
+    private void add(EncoderReader reader, EncoderInputs.Row row, RowSpool rows, InputLines lines) {
+        String origin = Long.toString(row.line());
+        List<BatchRow> encoded;
+        try {
+            encoded = rows(reader, row.line(), row.query(), List.of(row.text()));
+        } catch (UserError e) {
+            if (!request.keepGoing()) {
+                throw FileInference.badRow(request, "line " + origin, e);
+            }
+            lines.add(new InputLines.Line(origin, "", row.kept(), 0, InputLines.message(e)));
+            return;
+        }
+        encoded.forEach(rows::add);
+        // The entities are cut out of the text when the result is written.
+        lines.add(new InputLines.Line(origin, tagsTokens ? row.text() : "", row.kept(), 1, ""));
+    }
+
+    private List<BatchRow> rows(EncoderReader reader, long line, Optional<String> query, List<String> texts) {
+        return reader.tokenize(line, query, "", texts, input -> PretrainedHeads.requireReadable(input, limits)).stream()
+                .map(input -> new BatchRow(
+                        input.toBytes(),
+                        1,
+                        tagsTokens ? TokenRows.BYTES_PER_LABEL * input.ids().length : Float.BYTES * labels.size(),
+                        Bytes.EMPTY))
+                .toList();
+    }
+
+    @Override
+    public void requireDeliverable(InputLines lines) {
+        if (!batchLines) {
+            table.requireDeliverable(lines);
+        }
+    }
+
+    @Override
+    public void write(InputLines lines, Supplier<Iterator<RowResult>> results, Report report) {
+        if (batchLines) {
+            ResultTable.writeJsonLines(
+                    request,
+                    lines,
+                    results,
+                    report,
+                    progress,
+                    (line, outputs) -> BatchLines.response(
+                            line,
+                            outputs,
+                            (asked, body) -> RerankRequest.ofBatchLine(asked.body())
+                                    .answer(
+                                            body,
+                                            outputs.stream()
+                                                    .map(output -> PieceRows.floats(output)
+                                                            .orElseThrow()[0])
+                                                    .toList())));
+            return;
+        }
+        try {
+            table.write(lines, results, report);
+        } finally {
+            Optional.ofNullable(splitter).ifPresent(InputTokenizer::close);
+            splitter = null;
+        }
+    }
+
+    private ResultLayout layout() {
+        if (tagsTokens) {
+            return new HeadLayouts.EntityList(labels, this::words);
+        }
+        boolean probabilities = request.output().probabilities();
+        return scores()
+                ? new HeadLayouts.Score(probabilities)
+                : new HeadLayouts.Classes(labels, target instanceof ExampleSchema.Tags, probabilities);
+    }
+
+    private InputTokenizer.Words words(String text) {
+        if (splitter == null) {
+            splitter = tokenizer();
+        }
+        return splitter.words(text);
+    }
+}
