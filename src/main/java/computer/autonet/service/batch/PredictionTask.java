@@ -81,7 +81,13 @@ final class PredictionTask implements FileTask {
 
     @Override
     public void write(InputLines lines, Supplier<Iterator<RowResult>> results, Report report) {
-        request.output().deliver(shape, request.input(), report, progress, (recording, sink) -> join(lines, results.get(), sink));
+        request.output()
+                .deliver(
+                        shape,
+                        request.input(),
+                        report,
+                        progress,
+                        (recording, sink) -> join(lines, results.get(), sink));
     }
 
     @Override
