@@ -4,7 +4,7 @@ import importlib.util
 from typing import TYPE_CHECKING
 
 from .errors import AutonetError, AutonetWarning
-from .inference import infer
+from .inference import infer, predict
 from .progress import Progress
 from .trained import TrainedModel, load
 from .training import cancel, train
@@ -78,6 +78,7 @@ __all__ = [
     "format_atn",
     "infer",
     "load",
+    "predict",
     "train",
     "verify_balance",
     "verify_chain",

@@ -117,20 +117,28 @@ public final class Autonet {
 
     /** Buys a model's results for a file from a network's providers, which read its rows. After a failure, the same call continues. */
     public static InferResult infer(InferOptions options, Consumer<? super Progress> listener) {
-        String json = InferCall.run(options, listener, (job, purchase) -> job.buy(purchase, report -> true));
+        return inferResult(new InferCall(options, listener).run((job, purchase) -> job.buy(purchase, report -> true)));
+    }
+
+    /** Writes the same bytes as {@link #infer} on this machine, and ignores the options for buying. After a failure, the same call continues. */
+    public static InferResult predict(InferOptions options, Consumer<? super Progress> listener) {
+        return inferResult(new InferCall(options, listener).runHere());
+    }
+
+    private static InferResult inferResult(String json) {
         JsonNode result = parse(json);
         return new InferResult(
                 result.required("inputs").asLong(),
                 result.path("failed").asLong(),
-                new BigDecimal(result.required("cost").asText()),
+                new BigDecimal(result.path("cost").asText("0")),
                 result.path("assurance").asText(),
                 json);
     }
 
     /** Times a sample of the file on this machine. It spends and uploads nothing. */
     public static InferEstimate estimateInfer(InferOptions options, Consumer<? super Progress> listener) {
-        String json =
-                InferCall.run(options, listener, (job, purchase) -> job.estimate(purchase, options.values.machines));
+        String json = new InferCall(options, listener)
+                .run((job, purchase) -> job.estimate(purchase, options.values.machines));
         JsonNode result = parse(json);
         return new InferEstimate(
                 Duration.ofSeconds(result.required("localSeconds").asLong()),

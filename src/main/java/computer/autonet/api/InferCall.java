@@ -11,22 +11,53 @@ import computer.autonet.service.serve.PredictionOutput;
 import computer.autonet.support.Notice;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/** Connects to a network for one purchase or estimate. */
+/** One batch job, on this machine or on a network. Its methods return the JSON result. */
 final class InferCall {
-    private InferCall() {}
+    private final InferOptions options;
+    private final InferOptions.Values values;
+    private final TrainingCall call;
 
-    /** Returns the JSON result. */
-    static String run(
-            InferOptions options,
-            Consumer<? super Progress> listener,
-            BiFunction<FileInference, BatchPurchase, Report> work) {
-        var call = new TrainingCall(listener);
-        Consumer<String> progress = line -> Notice.in(line).ifPresentOrElse(call::notice, () -> call.info(line));
-        InferOptions.Values values = options.values;
+    InferCall(InferOptions options, Consumer<? super Progress> listener) {
+        this.options = options;
+        values = options.values;
+        call = new TrainingCall(listener);
+    }
+
+    private void progress(String line) {
+        Notice.in(line).ifPresentOrElse(call::notice, () -> call.info(line));
+    }
+
+    private FileRequest request() {
+        return new FileRequest(
+                values.predict.file(options.input),
+                new PredictionOutput(Optional.of(options.out), values.probabilities, true, values.keepGoing),
+                values.embed,
+                values.predict.prompts(values.template, values.choices, values.schema),
+                Optional.empty(),
+                values.encoder);
+    }
+
+    String runHere() {
+        return call.run(() -> {
+            InferOptions.require(values.model.isPresent(), "the options are incomplete", "give model");
+            FileRequest request = request();
+            JobModel model = JobModel.local(
+                    Path.of(values.model.orElseThrow()),
+                    values.predict.quantization(),
+                    request.use(),
+                    values.threads,
+                    this::progress);
+            return new FileInference(model, request, this::progress).runHere(values.cache);
+        });
+    }
+
+    /** Connects to the network for one purchase or estimate. */
+    String run(BiFunction<FileInference, BatchPurchase, Report> work) {
         return call.run(() -> {
             InferOptions.require(
                     values.gateway.isPresent()
@@ -45,17 +76,12 @@ final class InferCall {
                     values.keepGoing,
                     values.pieceMillis,
                     values.journal);
-            var request = new FileRequest(
-                    values.predict.file(options.input),
-                    new PredictionOutput(Optional.of(options.out), values.probabilities, true, values.keepGoing),
-                    values.embed,
-                    values.predict.prompts(),
-                    Optional.empty());
+            FileRequest request = request();
             try (Session session = NetworkSessions.open(values.gateway.orElseThrow())) {
-                var purchase = new BatchPurchase(session, order, progress);
+                var purchase = new BatchPurchase(session, order, values.cache, this::progress);
                 JobModel model = new JobModels(purchase, values.threads, () -> DispatchingTrainer.withThreads(1))
-                        .find(values.model, values.round, values.predict.quantization());
-                return work.apply(new FileInference(model, request, progress), purchase);
+                        .find(values.model, values.round, values.predict.quantization(), request.use());
+                return work.apply(new FileInference(model, request, this::progress), purchase);
             }
         });
     }

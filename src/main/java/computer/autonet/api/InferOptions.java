@@ -7,6 +7,8 @@ import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.service.batch.BatchOrder;
+import computer.autonet.service.batch.CacheSettings;
+import computer.autonet.service.batch.EncoderSettings;
 import computer.autonet.support.Cores;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Parse;
@@ -22,7 +24,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The options of {@link Autonet#infer}, named after the flags of {@code infer}. Immutable. Amounts are in ATN. */
+/** The options of {@link Autonet#infer} and {@link Autonet#predict}, named after the flags of {@code infer}. Immutable. Amounts are in ATN. */
 public final class InferOptions {
     /** The values after all changes. */
     static final class Values {
@@ -44,6 +46,11 @@ public final class InferOptions {
         boolean embed;
         boolean probabilities;
         PredictOptions predict = PredictOptions.defaults();
+        Optional<String> template = Optional.empty();
+        List<String> choices = List.of();
+        Optional<String> schema = Optional.empty();
+        EncoderSettings encoder = EncoderSettings.DEFAULTS;
+        CacheSettings cache = CacheSettings.DEFAULTS;
     }
 
     final Path input;
@@ -58,12 +65,12 @@ public final class InferOptions {
         changes.forEach(change -> change.accept(values));
     }
 
-    /** Reads {@code input}, and writes the results to {@code out}. */
+    /** Reads {@code input}, and writes the results to {@code out}: CSV, unless it ends in .parquet, .npy or .jsonl. */
     public static InferOptions of(Path input, Path out) {
         return new InferOptions(input, out, List.of());
     }
 
-    /** A Hugging Face name or folder, the id of a published base, or a project. */
+    /** A Hugging Face name or folder, the id of a published base, or a project. On this machine, also a trained model's folder. */
     public InferOptions model(String name) {
         return with(next -> next.model = Optional.of(name));
     }
@@ -131,7 +138,7 @@ public final class InferOptions {
         return with(next -> next.machines = OptionalInt.of(positive("machines", count)));
     }
 
-    /** For the checks. */
+    /** For the checks, or for a run on this machine. */
     public InferOptions threads(int count) {
         return with(next -> next.threads = positive("threads", count));
     }
@@ -151,13 +158,59 @@ public final class InferOptions {
         return with(next -> next.probabilities = enabled);
     }
 
+    /** Makes each row's prompt from this text, in which <code>{NAME}</code> stands for a column. */
+    public InferOptions template(String text) {
+        return with(next -> next.template = Optional.of(text));
+    }
+
+    /** Allows only these answers. */
+    public InferOptions choices(String... answers) {
+        List<String> allowed = List.of(answers);
+        return with(next -> next.choices = allowed);
+    }
+
+    /** Allows only answers of this JSON schema, whose fields become columns. */
+    public InferOptions schema(String json) {
+        return with(next -> next.schema = Optional.of(json));
+    }
+
+    /** The column with the first text of each pair. Default for a reranker: {@code query}. */
+    public InferOptions query(String column) {
+        return with(next -> next.encoder = next.encoder.withQuery(column));
+    }
+
+    /** Precedes each text to embed. Default: the model's default prompt. */
+    public InferOptions prefix(String text) {
+        return with(next -> next.encoder = next.encoder.withPrefix(text));
+    }
+
+    /** Keeps the first numbers of each vector. Default: the model's {@code truncate_dim}, or all. */
+    public InferOptions dimensions(int count) {
+        return with(next -> next.encoder = next.encoder.withDimensions(count));
+    }
+
+    /** Whether vectors are scaled to length 1. Default: true. */
+    public InferOptions normalize(boolean enabled) {
+        return with(next -> next.encoder = next.encoder.withNormalize(enabled));
+    }
+
+    /** Where answers are kept for later jobs. Default: beside a chosen {@link #journal}, or else in the user's cache. */
+    public InferOptions cacheDir(Path folder) {
+        return with(next -> next.cache = next.cache.in(folder));
+    }
+
+    /** The size of the kept answers, in GiB. With 0, this job neither reuses nor keeps any. Default: 2. */
+    public InferOptions cacheGib(int size) {
+        return with(next -> next.cache = next.cache.limitedTo(size));
+    }
+
     /** How to read the file and to generate text. */
     public InferOptions predict(PredictOptions options) {
         return with(next -> {
             require(
                     options.details().equals(PredictOptions.defaults().details())
                             && options.computeEngine() == ComputeEngine.CPU,
-                    "explain, interval, threshold and engine do not apply to a purchase",
+                    "explain, interval, threshold and engine do not apply to a batch job",
                     "leave them out");
             next.predict = options;
         });

@@ -41,7 +41,7 @@ public final class PredictOptions {
         boolean chat = false;
         Optional<String> system = Optional.empty();
         int maxTokens = 128;
-        double temperature = 0.7;
+        Optional<Double> temperature = Optional.empty();
         double topP = 0.9;
         long seed = 1;
         List<String> stop = List.of();
@@ -78,8 +78,12 @@ public final class PredictOptions {
         LanguageModels.requireCompatible(values.quantization, values.engine);
         this.values = values;
         details = new DetailRequest(values.explain, values.interval, values.threshold);
-        generation =
-                new GenerationSettings(values.maxTokens, values.temperature, values.topP, values.seed, values.stop, 0);
+        generation = generation(values, false);
+    }
+
+    private static GenerationSettings generation(Values values, boolean restricted) {
+        double temperature = values.temperature.orElse(PromptSettings.defaultTemperature(restricted));
+        return new GenerationSettings(values.maxTokens, temperature, values.topP, values.seed, values.stop, 0);
     }
 
     public static PredictOptions defaults() {
@@ -161,9 +165,9 @@ public final class PredictOptions {
         return with(copy -> copy.maxTokens = count);
     }
 
-    /** Generation: from 0, always the most probable token, to 2. Default: 0.7. */
+    /** Generation: from 0, always the most probable token, to 2. Default: 0.7, or 0 for a file with choices or a schema. */
     public PredictOptions temperature(double value) {
-        return with(copy -> copy.temperature = value);
+        return with(copy -> copy.temperature = Optional.of(value));
     }
 
     /** Generation: samples from the likeliest tokens with this total probability. Default: 0.9. */
@@ -241,9 +245,11 @@ public final class PredictOptions {
         return generator.encode(prompt);
     }
 
-    PromptSettings prompts() {
+    PromptSettings prompts(Optional<String> template, List<String> choices, Optional<String> schema) {
         requireChatForSystem();
-        return new PromptSettings(values.chat, values.system, generation);
+        boolean restricted = !choices.isEmpty() || schema.isPresent();
+        return new PromptSettings(
+                values.chat, values.system, generation(values, restricted), template, choices, schema);
     }
 
     private void requireChatForSystem() {

@@ -94,6 +94,12 @@ public final class MarketInferOptions implements InferenceSource {
     @Mixin
     TextFlags text = new TextFlags();
 
+    @Mixin
+    EncoderFlags encoder = new EncoderFlags();
+
+    @Mixin
+    CacheFlags cache = new CacheFlags();
+
     public MarketInferOptions(CliContext context) {
         this(context, Optional.empty());
     }
@@ -136,9 +142,16 @@ public final class MarketInferOptions implements InferenceSource {
         BatchOrder order = buyer.order(context, call.gateway());
         try (Session session = call.gateway().open(context.connector())) {
             var purchase = new BatchPurchase(
-                    session, order, caller.isPresent() ? caller.get()::progress : call.output()::progress);
+                    session,
+                    order,
+                    cache.settings(),
+                    caller.isPresent() ? caller.get()::progress : call.output()::progress);
             JobModel found = new JobModels(purchase, threads, context.trainer())
-                    .find(Optional.ofNullable(model), call.round(), text.quantization());
+                    .find(
+                            Optional.ofNullable(model),
+                            call.round(),
+                            text.quantization(),
+                            encoder.settings().use(text.embeds()));
             request.ifPresentOrElse(
                     new SinglePurchase(purchase, found, call.output(), prompt != null)::run,
                     () -> runFile(call, purchase, found));
@@ -167,17 +180,23 @@ public final class MarketInferOptions implements InferenceSource {
                 .onlyWith(flags.has(source) && flags.has("--input") ? source : "--prompt", "--max-tokens");
         for (String needed : List.of(source, "--input")) {
             flags.onlyWith(
-                    needed,
-                    "--estimate",
-                    "--keep-going",
-                    "--piece-time",
-                    "--journal",
-                    "--embed",
-                    "--chat",
-                    "--temperature",
-                    "--top-p",
-                    "--seed",
-                    "--stop");
+                            needed,
+                            "--estimate",
+                            "--keep-going",
+                            "--piece-time",
+                            "--journal",
+                            "--embed",
+                            "--chat",
+                            "--temperature",
+                            "--top-p",
+                            "--seed",
+                            "--stop",
+                            "--template",
+                            "--template-file",
+                            "--choices",
+                            "--schema")
+                    .onlyWith(needed, EncoderFlags.NAMES.toArray(String[]::new))
+                    .onlyWith(needed, CacheFlags.NAMES.toArray(String[]::new));
         }
     }
 
@@ -188,7 +207,8 @@ public final class MarketInferOptions implements InferenceSource {
                 ? Path.of("--input")
                 : caller.map(own -> own.path(call.input())).orElseGet(() -> Path.of(call.input()));
         FileRequest request = text.request(
-                call.options(), input, output.json(), buyer.keepGoing, Optional.of(builtIn(call.builtIn())));
+                        call.options(), input, output.json(), buyer.keepGoing, Optional.of(builtIn(call.builtIn())))
+                .withEncoder(encoder.settings());
         var inference = new FileInference(found, request, purchase.progress());
         if (estimate) {
             output.print(

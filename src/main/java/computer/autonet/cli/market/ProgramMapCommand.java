@@ -7,6 +7,7 @@ import computer.autonet.port.training.ModelFiles;
 import computer.autonet.service.batch.BatchOrder;
 import computer.autonet.service.batch.BatchPurchase;
 import computer.autonet.service.batch.ProgramMap;
+import computer.autonet.service.output.ResultFormat;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
@@ -45,6 +46,9 @@ public final class ProgramMapCommand implements Callable<Integer> {
 
     @Mixin
     BatchFlags batch = new BatchFlags();
+
+    @Mixin
+    CacheFlags cache = new CacheFlags();
 
     @Parameters(paramLabel = "FILE", description = "Lua source that defines map(row), or a WebAssembly module.")
     Path source = Path.of("");
@@ -88,6 +92,7 @@ public final class ProgramMapCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         requireGas(gas, MarketFunction.RowProgram.MAX_GAS);
         requireWritable();
+        ResultFormat.checkJsonLines(out, "a program's outputs", output::progress);
         if (local && (batch.budget != null || batch.market != null)) {
             throw CliException.users(
                     "USAGE", "--local buys nothing", "leave out either --local, or --budget and --market");
@@ -115,7 +120,7 @@ public final class ProgramMapCommand implements Callable<Integer> {
 
     private Report buy(ProgramMap map, BatchOrder order) {
         try (Session session = gateway.open(context.connector())) {
-            return map.buy(new BatchPurchase(session, order, output::progress), out);
+            return map.buy(new BatchPurchase(session, order, cache.settings(), output::progress), out);
         }
     }
 

@@ -97,6 +97,7 @@ record SinglePurchase(BatchPurchase purchase, JobModel model, OutputOptions outp
         if (fault.isEmpty()) {
             return;
         }
+        purchase.markFalse(answer.provider());
         String remedy;
         try {
             remedy = "it is challenged in "

@@ -106,8 +106,15 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
     private void predict(PredictCommand command, PrintWriter out) throws InterruptedException {
         PredictOptions options = command.options();
         Path folder = command.folder();
-        LoadedModels.Fetch fetch =
-                folder.getFileSystem().equals(FileSystems.getDefault()) ? () -> {} : call::fetchModel;
+        boolean onDisk = folder.getFileSystem().equals(FileSystems.getDefault());
+        if (request.path("outputs").asBoolean()) {
+            command.requirePlainOutputs();
+        } else if (onDisk && command.isJob()) {
+            models.makeRoomForTraining();
+            command.call();
+            return;
+        }
+        LoadedModels.Fetch fetch = onDisk ? () -> {} : call::fetchModel;
         models.use(folder, fetch, model -> {
             if (request.path("outputs").asBoolean()) {
                 printOutputs(

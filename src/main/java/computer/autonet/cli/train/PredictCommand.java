@@ -5,15 +5,27 @@ import computer.autonet.api.PredictOptions;
 import computer.autonet.api.Prediction;
 import computer.autonet.api.Progress;
 import computer.autonet.base.Hash;
+import computer.autonet.cli.market.CacheFlags;
+import computer.autonet.cli.market.EncoderFlags;
 import computer.autonet.cli.project.PredictionOptions;
+import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.training.ComputeEngine;
+import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFiles;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.service.batch.CacheSettings;
+import computer.autonet.service.batch.FileInference;
+import computer.autonet.service.batch.FileRequest;
+import computer.autonet.service.batch.JobModel;
 import computer.autonet.service.serve.PredictionOutput;
 import computer.autonet.support.Activity;
+import computer.autonet.support.Cores;
 import computer.autonet.support.ProgressScope;
 import computer.autonet.support.UserError;
+import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -50,6 +62,12 @@ public final class PredictCommand implements Callable<Integer> {
     @Mixin
     PromptFlags prompting = new PromptFlags();
 
+    @Mixin
+    EncoderFlags encoder = new EncoderFlags();
+
+    @Mixin
+    CacheFlags cache = new CacheFlags();
+
     @Option(
             names = "--engine",
             paramLabel = "NAME",
@@ -60,8 +78,7 @@ public final class PredictCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "MODEL",
-            description =
-                    "The folder that train wrote, the console's zip, or a Hugging Face language model or text encoder.")
+            description = "The folder that train wrote, the console's zip, or a Hugging Face model.")
     Path folder = Path.of("");
 
     @Parameters(
@@ -76,8 +93,12 @@ public final class PredictCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         PredictOptions options = options();
-        if (input != null && prompting.runsInPieces(folder)) {
-            runInPieces(input);
+        if (input != null && isJob()) {
+            boolean trained = !needsJob();
+            if (trained) {
+                prompting.refuseSampling(output.command);
+            }
+            runInPieces(input, trained);
             return 0;
         }
         try (Model model = input == null
@@ -86,6 +107,46 @@ public final class PredictCommand implements Callable<Integer> {
             print(model, options);
         }
         return 0;
+    }
+
+    /** Whether the input runs as a batch job, which loads the model itself. */
+    public boolean isJob() {
+        return input != null && (needsJob() || gainsFromJob());
+    }
+
+    private boolean needsJob() {
+        return prompting.runsInPieces(folder) || encoder.anyGiven();
+    }
+
+    /**
+     * BATCH-13: whether a trained model is slow enough that a killed run should continue. A job first copies its inputs to the
+     * temporary folder, which images may fill, so they need a flag of the cache.
+     */
+    private boolean gainsFromJob() {
+        CacheSettings settings = cache.settings();
+        if (prediction.output(false).out().isEmpty()
+                || details.anyGiven()
+                || engine != ComputeEngine.CPU
+                || !settings.isEnabled()
+                || !Files.exists(folder)) {
+            return false;
+        }
+        return ModelFolder.manifest(folder)
+                .map(ModelManifest::schema)
+                .filter(schema -> !(schema.target() instanceof ExampleSchema.NextToken))
+                .filter(schema -> schema.input() instanceof ExampleSchema.Tokens
+                        || (schema.input() instanceof ExampleSchema.Pixels && !settings.equals(CacheSettings.DEFAULTS)))
+                .isPresent();
+    }
+
+    /** Refuses the flags that a stream of a loaded model's outputs would ignore. */
+    public void requirePlainOutputs() {
+        if (encoder.anyGiven() || prompting.settings.fillsColumns()) {
+            throw new UserError(
+                    "OPTIONS_INVALID",
+                    "a prefix, dimensions, a query, a template, choices and a schema need a batch job",
+                    "call autonet.predict(data, model=...)");
+        }
     }
 
     /** The parameter MODEL. */
@@ -103,6 +164,7 @@ public final class PredictCommand implements Callable<Integer> {
         prompting.check(output.command, input != null);
         PredictOptions options = prompting.options().engine(engine.name());
         if (input == null) {
+            new GivenFlags(output.command).onlyWith("INPUT", EncoderFlags.NAMES.toArray(String[]::new));
             if (details.anyGiven()) {
                 throw new UserError(
                         "OPTIONS_INVALID",
@@ -130,8 +192,8 @@ public final class PredictCommand implements Callable<Integer> {
             prompting.generate(model, options, output);
             return;
         }
-        if (model.task().equals("generation") || prompting.runsInPieces(folder)) {
-            runInPieces(file);
+        if (model.task().equals("generation") || needsJob()) {
+            runInPieces(file, false);
             return;
         }
         prompting.refuseSampling(output.command);
@@ -149,14 +211,29 @@ public final class PredictCommand implements Callable<Integer> {
                 output);
     }
 
-    private void runInPieces(Path file) {
+    /** Runs a file as {@code infer} does at a market. */
+    private void runInPieces(Path file, boolean withShape) {
         if (details.anyGiven() || engine != ComputeEngine.CPU) {
             throw new UserError(
                     "OPTIONS_INVALID",
                     "--explain, --interval, --threshold and --engine do not apply to prompts, pretrained encoders, --embed or --keep-going",
                     "leave them out");
         }
-        prompting.runFile(folder, file, prediction, output);
+        FileRequest request = prompting
+                .settings
+                .request(prediction, file, output.json(), prompting.keepGoing, Optional.empty())
+                .withEncoder(encoder.settings());
+        JobModel model = JobModel.local(
+                folder, prompting.settings.quantization(), request.use(), Cores.DEFAULT_THREADS, output::progress);
+        var job = new FileInference(model, request, output::progress);
+        Report report = withShape
+                ? job.runHere(
+                        cache.settings(),
+                        new Report()
+                                .with("model", model.id())
+                                .with("shape", model.definition().toString()))
+                : job.runHere(cache.settings());
+        output.print(report, request.output().out());
     }
 
     /** A status goes to the command's display of phases, and any other event to {@code lines}. */

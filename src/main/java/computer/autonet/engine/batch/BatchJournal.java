@@ -38,7 +38,9 @@ public final class BatchJournal implements AutoCloseable {
         BANNED,
         CHALLENGED,
         TAB,
-        LOCKS
+        LOCKS,
+        /** A release that takes positions for rows fails at this entry, instead of misplacing answers. */
+        PLANNED
     }
 
     /**
@@ -70,6 +72,8 @@ public final class BatchJournal implements AutoCloseable {
     private Optional<Tab> tab = Optional.empty();
     private Optional<Locks> locks = Optional.empty();
     private Amount cost = Amount.ZERO;
+    private long extent;
+    private boolean planned;
 
     /** Opens or creates the file, which no other process may use. */
     public BatchJournal(Path path) throws IOException {
@@ -88,6 +92,7 @@ public final class BatchJournal implements AutoCloseable {
                         in.getLong(),
                         in.getLong() != 0);
                 unresolved.put(sent.saltHash, sent);
+                extent = Math.max(extent, sent.rows.to());
             }
             case UNPAID -> unresolved.remove(RecordBytes.hash(in));
             case BOUGHT -> {
@@ -108,10 +113,13 @@ public final class BatchJournal implements AutoCloseable {
             case CHECKED -> checked.add(in.getLong());
             case BANNED -> {
                 banned.add(RecordBytes.hash(in));
-                unchallenged.add(in.getLong());
+                if (in.hasRemaining()) {
+                    unchallenged.add(in.getLong());
+                }
             }
             case CHALLENGED -> unchallenged.remove(in.getLong());
             case LOCKS -> locks = Optional.of(new Locks(ProcessId.parse(RecordBytes.text(in)), RecordBytes.text(in)));
+            case PLANNED -> planned = true;
             case TAB -> tab = Optional.of(new Tab(in.getLong(), in.getLong() != 0));
         }
     }
@@ -173,6 +181,31 @@ public final class BatchJournal implements AutoCloseable {
 
     void addBanned(Hash provider, long request) {
         append(entry(Entry.BANNED).put(provider.bytes()).put(request));
+    }
+
+    /** Bans a provider that was found false outside this job, so there is nothing to challenge. */
+    public void exclude(Hash provider) {
+        append(entry(Entry.BANNED).put(provider.bytes()));
+    }
+
+    synchronized void setPlanned() {
+        if (!planned) {
+            append(entry(Entry.PLANNED));
+        }
+    }
+
+    /** Whether its rows are positions in a {@link JournalPlan}. */
+    synchronized boolean isPlanned() {
+        return planned;
+    }
+
+    /** No request was made for a row from this one on. */
+    synchronized long extent() {
+        return extent;
+    }
+
+    synchronized List<Bought> boughtFrom(int index) {
+        return List.copyOf(bought.subList(index, bought.size()));
     }
 
     void addChallenged(long request) {

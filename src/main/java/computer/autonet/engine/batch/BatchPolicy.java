@@ -2,12 +2,12 @@ package computer.autonet.engine.batch;
 
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.market.MarketTerms;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The buyer's limits for one run of a job.
+ * The buyer's limits for one run of a job, and everything that depends on its kind of market. Other code asks these methods, and
+ * never which kind it is.
  *
  * @param usualPrice that of the workers that may still join the market
  * @param check the share of pieces to recompute, in millionths; if empty, the default
@@ -16,38 +16,100 @@ import java.util.OptionalLong;
 public record BatchPolicy(
         Amount budget,
         Optional<Amount> maxPrice,
-        Spending spending,
+        Market market,
         Optional<Amount> usualPrice,
         OptionalLong check,
         boolean keepGoing,
         long pieceMillis) {
     public static final long DEFAULT_CHECK = Law.WHOLE / 20;
 
-    /** How much more than the lowest cost a job may pay to finish sooner. */
-    public enum Spending {
-        /** Nothing: it uses only the lowest price, and waits for late pieces. */
-        LEAST,
-        /** A provider must ask less than twice the lowest price, or at most the usual one. */
-        COMPETITIVE,
-        /** It uses every provider up to {@code maxPrice}, which is otherwise only a ceiling. */
-        UP_TO_LIMIT
+    /** A report is built in memory. */
+    private static final int MAX_LISTED_REQUESTS = 10_000;
+
+    private static final int MAX_PRINTED_REQUESTS = 20;
+
+    public enum Market {
+        /** Sells a function, and workers join it on demand. */
+        FUNCTION,
+        /** Sells the rounds of a project. Its buyers may be unable to run the model, and scripts rely on its defaults. */
+        PROJECT
     }
 
+    private boolean atProject() {
+        return market == Market.PROJECT;
+    }
+
+    public BatchPolicy withBudget(Amount limit) {
+        return new BatchPolicy(limit, maxPrice, market, usualPrice, check, keepGoing, pieceMillis);
+    }
+
+    /** Whether every provider up to {@code maxPrice} gets rows at once. Otherwise that is only a ceiling. */
     boolean anyPrice() {
-        return spending == Spending.UP_TO_LIMIT;
+        return paysForSpeed() && maxPrice.isPresent();
     }
 
+    /** Whether it uses dearer providers too, and buys late pieces again. */
     boolean paysForSpeed() {
-        return spending != Spending.LEAST;
+        return !atProject();
+    }
+
+    /** Whether {@code --max-price} could add providers. */
+    boolean canWiden() {
+        return paysForSpeed() && maxPrice.isEmpty();
+    }
+
+    /** Whether providers may still come. Otherwise a job that the present ones cannot do is refused at once. */
+    public boolean waitsForProviders() {
+        return !atProject();
+    }
+
+    /** Whether the model is a project's round, which may be withdrawn while the job runs. */
+    boolean sellsRounds() {
+        return atProject();
     }
 
     public long share() {
         return check.orElse(DEFAULT_CHECK);
     }
 
+    /** Whether a job fails if this machine cannot run the function. Otherwise it goes on unchecked. */
+    boolean requiresChecks() {
+        return check.isPresent() || !atProject();
+    }
+
     /** A challenge costs fees and publishes rows. At a project's market it therefore needs an explicit share. */
-    public boolean challenges(MarketTerms terms) {
-        return share() > 0 && (check.isPresent() || terms.function().isPresent());
+    public boolean challenges() {
+        return share() > 0 && requiresChecks();
+    }
+
+    /** BATCH-06: whether a false answer is the error of a job that cannot buy its rows again. */
+    public boolean blamesFault() {
+        return atProject();
+    }
+
+    /** BATCH-06: whether a false answer fails the command, although its result is complete. */
+    public boolean failsOnFault() {
+        return atProject() && check.orElse(0) > 0 && !keepGoing;
+    }
+
+    /** BATCH-08: whether a run with a budget has a tab of its own, instead of sharing the buyer's. */
+    public boolean ownsTab() {
+        return !atProject();
+    }
+
+    /** BATCH-07: whether equal jobs share one journal, which excludes a second run and also remembers tabs and bans. */
+    public boolean hasOneJournal() {
+        return !atProject();
+    }
+
+    /** CLI-15: whether a failed job saves its first answers in a form that people can read. */
+    public boolean backsUpAnswers() {
+        return atProject();
+    }
+
+    /** The most requests that a report lists. At a project's market, scripts rely on the whole list. */
+    public int maxListedRequests(boolean json) {
+        return atProject() ? Integer.MAX_VALUE : json ? MAX_LISTED_REQUESTS : MAX_PRINTED_REQUESTS;
     }
 
     /** BATCH-02: whether a price is within the limit. */

@@ -37,8 +37,7 @@ final class BatchStatus implements AutoCloseable {
         }
         shownMillis = now;
         List<ProviderQuote> usable = scheduler.usable(now);
-        if (terms.function().isPresent()
-                && job.policy().maxPrice().isEmpty()
+        if (job.policy().canWiden()
                 && !usable.isEmpty()
                 && !job.policy()
                         .accepts(
@@ -46,7 +45,7 @@ final class BatchStatus implements AutoCloseable {
                                 usable.get(0).price())) {
             sayOnce("note: providers that ask twice the lowest price or more get no rows; --max-price includes them");
         }
-        if (job.policy().challenges(terms) && usable.stream().anyMatch(this::isUndeterred)) {
+        if (job.policy().challenges() && usable.stream().anyMatch(this::isUndeterred)) {
             sayOnce(
                     "warning: a provider's stake is small for its price, so lying may pay for it; raise --check, or choose others with --provider");
         }

@@ -9,6 +9,7 @@ import computer.autonet.support.Interruptibly;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -99,8 +100,8 @@ public final class LocalPieces implements AutoCloseable {
         return submit(cancelled -> answer(range, cancelled));
     }
 
-    /** The results of all rows. The next piece is always under way, so that a batch never drains. */
-    public Iterator<RowResult> results(int pieceRows) {
+    /** The results of all rows. The next piece is always under way, so that a batch never drains. Each goes to the cache at once. */
+    public Iterator<RowResult> results(int pieceRows, AnswerCache cache) {
         Deque<CompletableFuture<MarketModel.Output>> running = new ArrayDeque<>();
         UnaryOperator<RowRange> cut = rest -> rows.fit(rest.first(pieceRows), Long.MAX_VALUE, format.sizes());
         return new ChunkIterator<>(rows.all(), rest -> {
@@ -111,12 +112,15 @@ public final class LocalPieces implements AutoCloseable {
             if (range.to() < rest.to()) {
                 running.add(compute(cut.apply(new RowRange(range.to(), rest.to()))));
             }
-            return format
-                    .results(Interruptibly.join(running.remove()).bytes(), (int) range.size())
-                    .orElseThrow()
-                    .stream()
-                    .map(RowResult::of)
-                    .toList();
+            List<RowResult> results =
+                    format
+                            .results(Interruptibly.join(running.remove()).bytes(), (int) range.size())
+                            .orElseThrow()
+                            .stream()
+                            .map(RowResult::of)
+                            .toList();
+            cache.add(AnswerCache.Source.LOCAL, rows, range, results);
+            return results;
         });
     }
 

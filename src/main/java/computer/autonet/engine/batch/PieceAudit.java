@@ -167,7 +167,7 @@ final class PieceAudit {
 
     /** Without {@code --check}, a project's market must also serve buyers that cannot run the model. */
     private void giveUp(Throwable failure) {
-        if (job.policy().check().isPresent() || market.terms().function().isPresent()) {
+        if (job.policy().requiresChecks()) {
             BatchLoop.rethrow(failure);
         }
         if (enabled) {
@@ -201,7 +201,7 @@ final class PieceAudit {
 
     private String challenge(long request) {
         String manual = "get a refund with " + market.challengeCommand(request);
-        if (!job.policy().challenges(market.terms())) {
+        if (!job.policy().challenges()) {
             return manual;
         }
         try {

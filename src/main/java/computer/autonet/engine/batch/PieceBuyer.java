@@ -61,8 +61,8 @@ public final class PieceBuyer {
         status = new BatchStatus(job, market.terms(), scheduler);
     }
 
-    /** Returns when every row has a result and the sample is checked. */
-    public void run() {
+    /** Returns when every row has a result and the sample is checked. {@code afterStep} runs whenever the journal may have changed. */
+    public void run(Runnable afterStep) {
         try (loop;
                 status) {
             resume();
@@ -84,6 +84,7 @@ public final class PieceBuyer {
                 refreshQuotes(idle);
                 status.show(quotes.providers(), now());
                 loop.step(Math.max(1, job.policy.pieceMillis() / 50));
+                afterStep.run();
             }
         }
     }
@@ -260,7 +261,7 @@ public final class PieceBuyer {
         // Once providers have come and are of no use, others are less likely to follow.
         long arrival = job.policy.pieceMillis()
                 * (quotes.providers().isEmpty() && audit.fault().isEmpty() ? PATIENCE : PATIENCE / 10);
-        long patience = busy ? terms.lockMillis() : terms.function().isPresent() ? arrival : -1;
+        long patience = busy ? terms.lockMillis() : job.policy.waitsForProviders() ? arrival : -1;
         if (now() - activeMillis > patience) {
             throw audit.fault().filter(fault -> !busy).orElseGet(() -> refusal(obstacle));
         }

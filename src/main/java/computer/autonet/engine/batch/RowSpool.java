@@ -123,7 +123,8 @@ public final class RowSpool implements RowSizes, Iterable<BatchRow>, AutoCloseab
     }
 
     private List<BatchRow> read(RowRange range) {
-        ByteBuffer stored = load(data, before(range.from()).stored, storedBytes(range));
+        long start = before(range.from()).stored;
+        ByteBuffer stored = load(data, start, before(range.to()).stored - start);
         List<BatchRow> rows = new ArrayList<>();
         while (stored.hasRemaining()) {
             rows.add(new BatchRow(
@@ -147,7 +148,11 @@ public final class RowSpool implements RowSizes, Iterable<BatchRow>, AutoCloseab
         return iterator(all());
     }
 
-    private Iterator<BatchRow> iterator(RowRange range) {
+    BatchRow get(long row) {
+        return read(new RowRange(row, row + 1)).get(0);
+    }
+
+    Iterator<BatchRow> iterator(RowRange range) {
         return new ChunkIterator<>(range, rest -> {
             RowRange chunk = rest.first(READ_ROWS);
             while (chunk.size() > 1 && storedBytes(chunk) > READ_BYTES) {

@@ -34,6 +34,7 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
     private final int round;
     private final Set<Hash> allowed;
     private final long share;
+    private final boolean withdrawable;
     private final MarketTerms terms;
     private final Law law;
     private final MarketBuyer buyer;
@@ -46,7 +47,8 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
         this.round = round;
         this.allowed = allowed;
         terms = market.terms();
-        share = policy.challenges(terms) ? policy.share() : 0;
+        share = policy.challenges() ? policy.share() : 0;
+        withdrawable = policy.sellsRounds();
         law = market.await(market.client().law());
         buyer = new MarketBuyer(market, key, tab);
     }
@@ -59,7 +61,7 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
     @Override
     public Quotes quotes() {
         Observed<MarketState> seen = market.observe(MarketRules.MAX_PROVIDERS);
-        boolean sold = terms.function().isPresent() || market.sells(round);
+        boolean sold = !withdrawable || market.sells(round);
         List<Map.Entry<Hash, MarketProvider>> active = buyer.ranking(seen).stream()
                 .filter(row -> sold
                         && row.getValue().offer().round() == round

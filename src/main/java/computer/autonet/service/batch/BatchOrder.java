@@ -3,7 +3,6 @@ package computer.autonet.service.batch;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.engine.batch.BatchPolicy;
-import computer.autonet.engine.batch.BatchPolicy.Spending;
 import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -52,19 +51,14 @@ public record BatchOrder(
         }
     }
 
-    BatchPolicy policy(SoldWork work, Amount available) {
+    /** The one place that decides which kind of market a job uses. Its budget is zero until a tab has funds. */
+    BatchPolicy policy(SoldWork work) {
         Optional<Amount> usual = market.isEmpty() && providers.isEmpty()
                 ? Optional.of(Amount.parseTokens(SellerPolicy.DEFAULT_PRICE))
                 : Optional.empty();
-        Spending spending = maxPrice.isPresent() ? Spending.UP_TO_LIMIT : Spending.COMPETITIVE;
-        return new BatchPolicy(
-                budget.map(available::min).orElse(available),
-                maxPrice,
-                work.function().isPresent() ? spending : Spending.LEAST,
-                usual,
-                check,
-                keepGoing,
-                pieceMillis);
+        BatchPolicy.Market kind =
+                work.function().isPresent() ? BatchPolicy.Market.FUNCTION : BatchPolicy.Market.PROJECT;
+        return new BatchPolicy(Amount.ZERO, maxPrice, kind, usual, check, keepGoing, pieceMillis);
     }
 
     long share() {

@@ -2,19 +2,25 @@ package computer.autonet.service.batch;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Risk;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.batch.BatchJournal;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.account.Lock;
 import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTab;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,17 +31,18 @@ import java.util.function.Consumer;
 public record BuyerTabs(Session session, MarketClient market, BatchOrder order, Consumer<String> progress) {
     private static final int REFUND_POLLS = 100;
     private static final long POLL_MILLIS = 100;
+    private static final int MAX_NAMED_MARKETS = 5;
     private static final String OWN_TAB = "the tab";
 
-    /** A tab, and what it can still pay. */
-    public record Funds(long tab, Amount available) {}
+    /** A tab, what it can still pay, and whether this command has opened it. */
+    public record Funds(long tab, Amount available, boolean isNew) {}
 
     Optional<Funds> open() {
         MarketState state = market.state();
         long neededUntil = session.nowMillis() + state.terms().orElseThrow().lockMillis();
         return state.tabs().entrySet().stream()
                 .filter(row -> isOpenForPayer(row.getValue()) && row.getValue().untilMillis() > neededUntil)
-                .map(row -> new Funds(row.getKey(), row.getValue().available()))
+                .map(row -> new Funds(row.getKey(), row.getValue().available(), false))
                 .findFirst();
     }
 
@@ -118,10 +125,49 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
                 amount,
                 usual.untilMillis(),
                 usual.act());
-        long tab = market.lock(payer.key(), payer.owner(), payer.locking().apply(session, lock));
+        long tab;
+        try {
+            tab = market.lock(payer.key(), payer.owner(), payer.locking().apply(session, lock));
+        } catch (RefusedException e) {
+            throw e.is(Code.INSUFFICIENT_FUNDS) ? withOpenTabs(e) : e;
+        }
         progress.accept(
                 "locked " + amount.brief() + " ATN; market close " + market.id().brief() + " returns what is left");
-        return new Funds(tab, amount);
+        return new Funds(tab, amount, true);
+    }
+
+    /** BATCH-08: names the markets at which the account's money is in open tabs, such as those of killed jobs. */
+    private RefusedException withOpenTabs(RefusedException refusal) {
+        List<ProcessId> holders = account().locks().values().stream()
+                .filter(lock -> lock.holder().kind() == MarketRules.KIND
+                        && lock.purpose().startsWith("tab")
+                        && !lock.released())
+                .sorted(Comparator.comparing(Lock::amount).reversed())
+                .map(Lock::holder)
+                .distinct()
+                .limit(MAX_NAMED_MARKETS)
+                .toList();
+        List<String> tabs = new ArrayList<>();
+        List<String> commands = new ArrayList<>();
+        for (ProcessId holder : holders) {
+            Amount left = new MarketClient(session.client(), holder)
+                    .state().tabs().values().stream()
+                            .filter(tab -> !tab.closing()
+                                    && tab.buyer().equals(order.payer().owner()))
+                            .map(MarketTab::available)
+                            .reduce(Amount.ZERO, Amount::plus);
+            if (!left.isZero()) {
+                tabs.add(left.brief() + " ATN at " + holder.brief());
+                commands.add("market close " + holder.brief());
+            }
+        }
+        return tabs.isEmpty()
+                ? refusal
+                : new RefusedException(
+                        refusal.code(),
+                        refusal.detail() + ", and your open tabs hold " + String.join(", ", tabs),
+                        "unless a running job uses them, run " + String.join(" and ", commands) + ", or "
+                                + refusal.remedy());
     }
 
     static Amount budget(BatchOrder order) {

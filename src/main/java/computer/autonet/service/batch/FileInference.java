@@ -2,11 +2,15 @@ package computer.autonet.service.batch;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.CodedException;
+import computer.autonet.engine.batch.AnswerCache;
+import computer.autonet.engine.batch.AnswerFolder;
 import computer.autonet.engine.batch.LocalPieces;
 import computer.autonet.engine.batch.RowFailedException;
+import computer.autonet.engine.batch.RowPlan;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.support.Notice;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.CliException;
@@ -56,15 +60,39 @@ public final class FileInference {
     }
 
     public Report runHere() {
+        return runHere(CacheSettings.DEFAULTS);
+    }
+
+    public Report runHere(CacheSettings cache) {
+        return runHere(cache, model.report());
+    }
+
+    /** Adds the result to {@code report}, which describes the model. A run that is killed continues from the cache. */
+    public Report runHere(CacheSettings settings, Report report) {
         FileTask task = request.task(model, this::note);
-        Report report = model.report();
         try (var rows = new RowSpool();
-                var lines = new InputLines();
-                var local = new LocalPieces(
-                        rows, task.format(), () -> task.answering(model).local().get())) {
-            write(task, rows, lines, "predicting", () -> local.results(LOCAL_PIECE_ROWS), report);
+                var lines = new InputLines()) {
+            InputCounts counts = read(task, rows, lines);
+            task.requireDeliverable(lines);
+            JobModel answering = task.answering(model);
+            // A row of a table is computed in less time than its answer is kept.
+            boolean cheap = model.definition().schema().input() instanceof ExampleSchema.Features;
+            AnswerFolder folder = cheap ? settings.computed().disabled() : settings.computed();
+            try (var cache = new AnswerCache(
+                            folder, RowIdentities.of(answering).within("local"), source -> true, progress);
+                    var plan = new RowPlan(rows, cache);
+                    var local = new LocalPieces(plan.wanted(), task.format(), answering.local())) {
+                RowReuse.describe(plan, rows, cache).ifPresent(progress);
+                write(
+                        task,
+                        rows,
+                        lines,
+                        "predicting",
+                        () -> plan.results(local.results(LOCAL_PIECE_ROWS, cache)),
+                        report);
+                return summarize(RowReuse.addTo(report, plan), counts, lines);
+            }
         }
-        return report;
     }
 
     /**
@@ -75,34 +103,31 @@ public final class FileInference {
     public Report buy(BatchPurchase purchase, Predicate<Report> delivery) {
         FileTask task = task(purchase);
         Report report = model.report();
-        boolean projectMarket = model.function().isEmpty();
         try (var rows = new RowSpool();
-                var lines = new InputLines();
-                var job = new BatchJob(purchase)) {
-            boolean delivered = false;
-            try {
-                write(
-                        task,
+                var lines = new InputLines()) {
+            InputCounts counts = read(task, rows, lines);
+            task.requireDeliverable(lines);
+            JobModel answering = task.answering(model);
+            try (var job = new BatchJob(purchase)) {
+                Supplier<Iterator<RowResult>> results = () -> job.run(
+                        answering.work(task.format()),
                         rows,
-                        lines,
-                        "writing",
-                        () -> job.run(
-                                task.answering(model).work(task.format()),
-                                rows,
-                                report,
-                                projectMarket || request.output().json()),
-                        report);
-                delivered = delivery.test(report);
-            } finally {
-                if (!delivered && projectMarket) {
-                    backUp(task, lines, job.firstResults());
+                        RowIdentities.ofPurchase(answering),
+                        report,
+                        request.output().json());
+                boolean delivered = false;
+                try {
+                    write(task, rows, lines, "writing", results, report);
+                    delivered = delivery.test(summarize(report, counts, lines));
+                } finally {
+                    if (!delivered) {
+                        backUp(task, lines, job.resultsToBackUp());
+                    }
                 }
-            }
-            if (projectMarket) {
                 job.requireNoFault();
-            }
-            if (delivered) {
-                job.delivered();
+                if (delivered) {
+                    job.delivered();
+                }
             }
         }
         return report;
@@ -116,11 +141,18 @@ public final class FileInference {
             long start = System.nanoTime();
             InputCounts counts = read(task, rows, lines);
             FileRequest.refuseIf(rows.count() == 0, "no row of the input is usable", "see why without --keep-going");
-            SoldWork work = task.answering(model).work(task.format());
-            JobTiming timing =
-                    JobTiming.measure(work, rows, start, purchase.order().pieceMillis());
-            return JobEstimate.of(new JobMarkets(purchase.session(), purchase.order(), work), timing, machines)
-                    .addTo(counts.addTo(model.report().with("inputs", lines.count())));
+            JobModel answering = task.answering(model);
+            var markets = new JobMarkets(purchase.session(), purchase.order(), answering.work(task.format()));
+            try (var cache = BoughtAnswers.open(purchase, markets, RowIdentities.ofPurchase(answering));
+                    var plan = new RowPlan(rows, cache)) {
+                JobTiming all = JobTiming.measure(
+                        markets.work(), rows, start, purchase.order().pieceMillis());
+                double units = (double) rows.units(rows.all());
+                long wanted = plan.wanted().units(plan.wanted().all());
+                Report report = RowReuse.addTo(model.report().with("inputs", lines.count()), plan);
+                return JobEstimate.of(markets, all.scaled(wanted / units), machines)
+                        .addTo(summarize(report, counts, lines), all.scaled((wanted + plan.reusedUnits()) / units));
+            }
         }
     }
 
@@ -154,8 +186,6 @@ public final class FileInference {
             Supplier<Iterator<RowResult>> source,
             Report report) {
         List<ProgressMeter> meters = new ArrayList<>();
-        InputCounts counts = read(task, rows, lines);
-        task.requireDeliverable(lines);
         try {
             task.write(
                     lines,
@@ -185,11 +215,15 @@ public final class FileInference {
         if (request.keepGoing() && !report.has("failed")) {
             report.with("failed", lines.failed());
         }
+    }
+
+    private Report summarize(Report report, InputCounts counts, InputLines lines) {
         counts.warn(lines.count(), this::note);
         counts.addTo(report);
         if (request.output().json() && !warnings.isEmpty()) {
             report.with("warnings", (Object) List.copyOf(warnings));
         }
+        return report;
     }
 
     static CliException badRow(FileRequest request, String place, CodedException error) {
@@ -201,7 +235,7 @@ public final class FileInference {
 
     /** CLI-15: saves the first answers in a form that people can read. The journal has them too, so a failure is only reported. */
     private void backUp(FileTask task, InputLines lines, Iterator<RowResult> results) {
-        if (!results.hasNext() || Thread.currentThread().isInterrupted()) {
+        if (Thread.currentThread().isInterrupted() || !results.hasNext()) {
             return;
         }
         var count = new AtomicLong();

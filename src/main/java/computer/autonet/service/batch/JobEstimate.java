@@ -18,6 +18,7 @@ import java.util.OptionalInt;
 /**
  * The time and cost of a purchase, if the providers are as fast as this machine and every link has 20 Mbit/s up and 100 down.
  *
+ * @param timing of the rows that have to be bought
  * @param price the providers' mean
  * @param stakeSeconds the waits for settlements
  * @param downloadBytes what a provider without the model must fetch first
@@ -62,7 +63,8 @@ record JobEstimate(
         }
         MarketTerms terms = market.orElseThrow().terms();
         int count = machines.orElse(providers.size());
-        long waits = (timing.units() - 1) / Math.max(1, JobMarkets.coveredUnits(providers) * count / providers.size());
+        long waits = Math.max(0, timing.units() - 1)
+                / Math.max(1, JobMarkets.coveredUnits(providers) * count / providers.size());
         Amount price = providers.stream()
                 .map(each -> each.offer().price())
                 .reduce(Amount.ZERO, Amount::plus)
@@ -87,12 +89,11 @@ record JobEstimate(
         return Math.min(MarketRules.MAX_PROVIDERS, Math.max(1, solvers - EXTRA_SOLVERS));
     }
 
-    double localSeconds() {
-        return timing.startSeconds() + timing.workSeconds();
-    }
-
     /** The slowest of the providers, the checks, the link and the stakes, and one piece time for the start and the end. */
     double networkSeconds() {
+        if (timing.units() == 0) {
+            return timing.startSeconds();
+        }
         double work = timing.workSeconds();
         double checks = share == 0 ? 0 : Math.min(work, share * work + machines * timing.firstPieceSeconds());
         double link = Math.max(timing.inputBytes() / UP_BYTES_PER_SECOND, timing.answerBytes() / DOWN_BYTES_PER_SECOND);
@@ -101,11 +102,13 @@ record JobEstimate(
                 + Math.max(Math.max(OVERHEAD * work / machines, checks), Math.max(link, stakeSeconds));
     }
 
-    Report addTo(Report report) {
-        double download = downloadBytes / DOWN_BYTES_PER_SECOND;
-        boolean local = localSeconds() <= networkSeconds() + download;
+    /** {@code here} is a run on this machine, which does not reuse bought answers. */
+    Report addTo(Report report, JobTiming here) {
+        double localSeconds = here.startSeconds() + here.workSeconds();
+        double download = timing.units() == 0 ? 0 : downloadBytes / DOWN_BYTES_PER_SECOND;
+        boolean local = localSeconds <= networkSeconds() + download;
         return report.with("machines", machines)
-                .with("local seconds", (long) Math.ceil(localSeconds()))
+                .with("local seconds", (long) Math.ceil(localSeconds))
                 .with("network seconds", (long) Math.ceil(networkSeconds()))
                 .with("download seconds", Math.round(download))
                 .withCost("cost", price.share(timing.units(), 1))

@@ -1,6 +1,5 @@
 package computer.autonet.service.batch;
 
-import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -155,7 +154,7 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work) {
 
     /** Those of them that are within the price limit. */
     List<MarketProvider> withinLimit(List<MarketProvider> providers) {
-        BatchPolicy policy = order.policy(work, Amount.ZERO);
+        BatchPolicy policy = order.policy(work);
         return providers.stream()
                 .filter(each -> policy.accepts(
                         each.offer().price(), providers.get(0).offer().price()))

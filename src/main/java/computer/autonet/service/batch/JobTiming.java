@@ -63,6 +63,17 @@ record JobTiming(
                 Math.round(all * perUnit(samples, Timed::answerBytes)));
     }
 
+    /** The same job with a share of its work. */
+    JobTiming scaled(double share) {
+        return new JobTiming(
+                startSeconds,
+                share * workSeconds,
+                Math.min(firstPieceSeconds, share * workSeconds),
+                Math.round(share * units),
+                Math.round(share * inputBytes),
+                Math.round(share * answerBytes));
+    }
+
     private static Timed time(LocalPieces local, RowSpool rows, RowRange range, PieceFormat.Sizes sizes) {
         long start = System.nanoTime();
         List<CompletableFuture<MarketModel.Output>> running = new ArrayList<>();

@@ -1,7 +1,11 @@
 package computer.autonet.service.batch;
 
 import computer.autonet.base.Hash;
+import computer.autonet.engine.batch.AnswerCache;
 import computer.autonet.engine.batch.BatchJournal;
+import computer.autonet.engine.batch.JournalPlan;
+import computer.autonet.engine.batch.RowPlan;
+import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.port.file.Folders;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.port.file.UserCache;
@@ -19,12 +23,17 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The private folder of one job's journal, which one process uses at a time. */
-record JournalFolder(Path path, OwnedFile lock, BatchJournal journal) {
+/**
+ * The private folder of one job's journal, which one process uses at a time.
+ *
+ * @param writtenMillis when an earlier run last wrote the journal; 0 if it is new
+ */
+record JournalFolder(Path path, OwnedFile lock, long writtenMillis, BatchJournal journal) {
     private static final Duration RETENTION = Duration.ofDays(30);
     private static final String PREFIX = "job-";
     private static final String LOCK = "lock";
     private static final String JOURNAL = "journal";
+    private static final String PLAN = "plan";
 
     /** Each is a JVM on this machine. */
     private static final int MAX_EQUAL_JOBS = 1_024;
@@ -79,7 +88,8 @@ record JournalFolder(Path path, OwnedFile lock, BatchJournal journal) {
     private static JournalFolder read(Path parent, Path path, OwnedFile lock) throws IOException {
         try {
             deleteExpired(parent);
-            return new JournalFolder(path, lock, new BatchJournal(path.resolve(JOURNAL)));
+            Path file = path.resolve(JOURNAL);
+            return new JournalFolder(path, lock, file.toFile().lastModified(), new BatchJournal(file));
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
@@ -98,6 +108,23 @@ record JournalFolder(Path path, OwnedFile lock, BatchJournal journal) {
                 }
             }
         }
+    }
+
+    RowPlan plan(RowSpool rows, AnswerCache cache) {
+        return JournalPlan.update(rows, journal, path.resolve(PLAN), cache);
+    }
+
+    /** BATCH-14: discards an earlier run's answers from the providers that have been found false since. */
+    void excludeFalse(AnswerCache cache, Consumer<String> progress) {
+        journal.kept().stream()
+                .map(piece -> piece.sent().provider())
+                .distinct()
+                .filter(provider -> cache.isFalseSince(provider, writtenMillis))
+                .forEach(provider -> {
+                    journal.exclude(provider);
+                    progress.accept("warning: " + provider.brief()
+                            + " has given a false answer since the last run, so its rows are bought again");
+                });
     }
 
     void close(boolean delete) {

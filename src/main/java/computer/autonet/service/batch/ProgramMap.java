@@ -12,6 +12,7 @@ import computer.autonet.engine.batch.BatchRow;
 import computer.autonet.engine.batch.FramedPieces;
 import computer.autonet.engine.batch.PieceFormat;
 import computer.autonet.engine.batch.RowFailedException;
+import computer.autonet.engine.batch.RowIdentity;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.ml.data.dataset.TextInputs;
@@ -123,6 +124,7 @@ public final class ProgramMap implements AutoCloseable {
                     purchase.buy(
                             SoldWork.function(function, format, () -> local),
                             rows,
+                            Optional.of(RowIdentity.of(function.function().id().hash())),
                             bought -> write(bought.results(), out)),
                     out);
         } catch (RowFailedException e) {

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Describes what a finished job cost, and what its checks show. {@code share} is in millionths. */
-record PurchaseReport(BatchJournal journal, long share) {
+/** Describes what a finished job cost, and what its checks show. {@code share} is in millionths, and {@code reused} counts rows. */
+record PurchaseReport(BatchJournal journal, long share, long reused) {
     /** Lists the requests unless there are more than {@code maxListed}. */
     void addTo(Report report, int maxListed) {
         List<BatchJournal.Bought> bought = journal.bought();
@@ -29,7 +29,7 @@ record PurchaseReport(BatchJournal journal, long share) {
                 .with("repeated", rows(bought) - Math.min(rows(kept), journal.rows()))
                 .with("checked", checked.size())
                 .with("checked rows", journal.checkedRows())
-                .with("assurance", assurance(kept, checked.size()))
+                .with("assurance", withReused(kept, checked.size()))
                 .with(
                         "providers",
                         byProvider.entrySet().stream()
@@ -60,6 +60,16 @@ record PurchaseReport(BatchJournal journal, long share) {
 
     private static long rows(List<BatchJournal.Bought> pieces) {
         return pieces.stream().mapToLong(piece -> piece.sent().rows().size()).sum();
+    }
+
+    private String withReused(List<BatchJournal.Bought> kept, int checked) {
+        String earlier = "earlier jobs that recomputed at least " + Unit.SHARE.write(share) + " of their pieces";
+        if (reused == 0) {
+            return assurance(kept, checked);
+        }
+        return kept.isEmpty()
+                ? "all answers are from " + earlier
+                : assurance(kept, checked) + "; the reused answers are from " + earlier;
     }
 
     private String assurance(List<BatchJournal.Bought> kept, int checked) {

@@ -177,7 +177,7 @@ class PieceBuyerTest {
             var policy = new BatchPolicy(
                     budget,
                     Optional.empty(),
-                    BatchPolicy.Spending.COMPETITIVE,
+                    BatchPolicy.Market.PROJECT,
                     Optional.empty(),
                     OptionalLong.of(share),
                     keepGoing,
@@ -186,7 +186,7 @@ class PieceBuyerTest {
                             new PieceBuyer.Job(rows, FORMAT, local, journal, policy, () -> 0, line -> {}),
                             market,
                             new Random(1))
-                    .run();
+                    .run(() -> {});
             List<String> outputs = new ArrayList<>();
             journal.results()
                     .forEachRemaining(result -> outputs.add(result.error()
@@ -222,7 +222,7 @@ class PieceBuyerTest {
             var policy = new BatchPolicy(
                     AMPLE,
                     Optional.empty(),
-                    BatchPolicy.Spending.COMPETITIVE,
+                    BatchPolicy.Market.PROJECT,
                     Optional.empty(),
                     OptionalLong.of(share),
                     false,

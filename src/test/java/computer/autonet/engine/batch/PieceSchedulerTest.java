@@ -166,7 +166,7 @@ class PieceSchedulerTest {
     @ValueSource(strings = {"0.03", "100"})
     void batch02Batch03AProjectsMarketGetsTheLowestPriceOnceForEachRow(String budget) {
         var job = new SimulatedJob(3_000, 4, 1);
-        job.spending = BatchPolicy.Spending.LEAST;
+        job.market = BatchPolicy.Market.PROJECT;
         job.budget = Amount.parseTokens(budget);
         job.sellers.get(2).slowness = 300;
         job.sellers.get(3).price = SimulatedJob.PRICE.share(3, 2);
@@ -182,7 +182,7 @@ class PieceSchedulerTest {
     @CsvSource({"0.015,0", "100,500"})
     void batch02AtAProjectsMarketTheNextPriceGetsOnlyRowsWithoutRoom(String budget, long dearer) {
         var job = new SimulatedJob(1_500, 3, 1);
-        job.spending = BatchPolicy.Spending.LEAST;
+        job.market = BatchPolicy.Market.PROJECT;
         job.budget = Amount.parseTokens(budget);
         job.sellers.get(0).room = SimulatedJob.PRICE.share(1_000, 1);
         job.sellers.get(1).price = SimulatedJob.PRICE.share(3, 1);

@@ -45,7 +45,7 @@ final class SimulatedJob implements RowSizes {
     final List<Seller> sellers;
     Amount budget = Amount.ofTokens(100);
     Optional<Amount> maxPrice = Optional.empty();
-    BatchPolicy.Spending spending = BatchPolicy.Spending.COMPETITIVE;
+    BatchPolicy.Market market = BatchPolicy.Market.FUNCTION;
     long share = BatchPolicy.DEFAULT_CHECK;
     int batchRows = 1;
     long longestCheckMillis;
@@ -73,14 +73,8 @@ final class SimulatedJob implements RowSizes {
 
     /** The time until every row is answered and the sample is checked. */
     long run() {
-        var policy = new BatchPolicy(
-                budget,
-                maxPrice,
-                maxPrice.isPresent() ? BatchPolicy.Spending.UP_TO_LIMIT : spending,
-                Optional.of(PRICE),
-                OptionalLong.of(share),
-                false,
-                10_000);
+        var policy =
+                new BatchPolicy(budget, maxPrice, market, Optional.of(PRICE), OptionalLong.of(share), false, 10_000);
         var scheduler =
                 new PieceScheduler(this, new PieceFormat.Sizes(8, batchRows, 4_096, 4_096, 4_096), policy, 180_000, 0);
         var checks = new PieceChecks(WINDOW_MILLIS, share);

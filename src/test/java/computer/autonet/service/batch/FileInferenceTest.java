@@ -82,7 +82,10 @@ class FileInferenceTest {
                 .map(line -> json(line).get("custom_id").asText()
                         + json(line).at("/error/code").asText())
                 .containsExactly("aCONTEXT_EXCEEDED", "b", "aINPUT_INVALID", "cINPUT_INVALID");
-        assertThatThrownBy(() -> predict(model, "batch.jsonl", requests + requests))
+        assertThatThrownBy(() -> predict(
+                        model,
+                        "batch.jsonl",
+                        requests.replace("x".repeat(5_000), "x").repeat(2)))
                 .hasMessageContainingAll("INPUT_INVALID", "line 3: the custom_id", "also in line 1");
         assertThat(json(lines.get(1)).at("/response/body/choices/1/message/content"))
                 .isEqualTo(expected);
@@ -190,7 +193,7 @@ class FileInferenceTest {
                 1,
                 ModelFormats.embeddings(),
                 () -> (request, units, cancelled) -> new MarketModel.Output(request, units));
-        BatchPolicy policy = order.policy(round, Amount.ZERO);
+        BatchPolicy policy = order.policy(round);
 
         assertThat(policy.accepts(Amount.ofTokens(50), Amount.ofTokens(49))).isFalse();
         assertThat(policy.accepts(Amount.ofTokens(50), Amount.ofTokens(50))).isTrue();
@@ -204,7 +207,8 @@ class FileInferenceTest {
         var estimate = new JobEstimate(
                 new JobTiming(2, seconds, 0.1, 100, bytes, 0), machines, Amount.ofTokens(2), 0.05, 10, 0, 0);
 
-        assertThat(estimate.addTo(new Report()).json()).contains("\"sooner\":\"" + sooner, "\"cost\":\"200\"");
+        assertThat(estimate.addTo(new Report(), estimate.timing()).json())
+                .contains("\"sooner\":\"" + sooner, "\"cost\":\"200\"");
     }
 
     @Test

@@ -302,10 +302,14 @@ public final class ModelFolder {
                 files -> Optional.of(name).filter(files::has).map(file -> bytes(files, file, MAX_CONFIG_BYTES)));
     }
 
+    /** The model's description, without reading its weights; empty if there is no model. */
+    public static Optional<ModelManifest> manifest(Path source) {
+        return config(source).map(ModelConfig::manifest);
+    }
+
     /** The stored size of the model's weights and tokenizer; 0 if there is no model. */
     public static long weightBytes(Path source) {
-        return config(source)
-                .map(ModelConfig::manifest)
+        return manifest(source)
                 .map(manifest -> BlobRef.totalSize(manifest.frozen())
                         + BlobRef.totalSize(manifest.preprocessing())
                         + (long) Float.BYTES * manifest.parameterCount())

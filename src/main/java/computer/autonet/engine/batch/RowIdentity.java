@@ -1,0 +1,27 @@
+package computer.autonet.engine.batch;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import java.util.function.UnaryOperator;
+
+/**
+ * Decides which rows have the same answer (BATCH-12).
+ *
+ * @param function identifies everything besides the input on which an answer depends
+ * @param essence removes from an input what has no effect on its answer
+ */
+public record RowIdentity(Hash function, UnaryOperator<Bytes> essence) {
+    public static RowIdentity of(Hash function) {
+        return new RowIdentity(function, UnaryOperator.identity());
+    }
+
+    /** The same rule for answers from one source, which are not mixed with those from others. */
+    public RowIdentity within(String source) {
+        return new RowIdentity(Hash.digest("autonet/answers/1 " + source + " " + function.toHex()), essence);
+    }
+
+    AnswerKey key(BatchRow row) {
+        return new AnswerKey(
+                Hash.digest(function.toArray(), essence.apply(row.input()).toArray()));
+    }
+}

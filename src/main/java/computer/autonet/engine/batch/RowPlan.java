@@ -1,0 +1,263 @@
+package computer.autonet.engine.batch;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.port.file.PrivateFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the rows that a job has to compute, and gives every row its result (BATCH-12). A row is <em>wanted</em> unless an equal
+ * one comes earlier, or the cache has its answer. Everything that grows with the job is on disk.
+ */
+public final class RowPlan implements AutoCloseable {
+    /** The rows that a journal refers to by their positions, which therefore stay at the start of the wanted ones. */
+    record Fixed(long count, LongUnaryOperator rowAt) {}
+
+    /** Where a result comes from. It is stored with an index as one number, which is never {@link KeyTable#ABSENT}. */
+    private enum State {
+        /** Not decided yet; the index is that of the first such row. */
+        OPEN(1),
+        WANTED(2),
+        KEPT(3);
+
+        private static final int BITS = 2;
+
+        private final int tag;
+
+        State(int tag) {
+            this.tag = tag;
+        }
+
+        long at(long index) {
+            return (index << BITS) | tag;
+        }
+
+        boolean is(long stored) {
+            return stored == at(index(stored));
+        }
+
+        static long index(long stored) {
+            return stored >>> BITS;
+        }
+    }
+
+    private final RowSpool all;
+    private final AnswerCache cache;
+    private final PrivateFolder folder;
+    private final NumberFile states;
+    private final NumberFile originals;
+    private final Set<Hash> providers = new HashSet<>();
+    private final ResultSpool kept = new ResultSpool();
+    private final ResultSpool computed = new ResultSpool();
+    private @Nullable RowSpool selected;
+    private long reused;
+    private long reusedUnits;
+    private boolean unchanged = true;
+    private boolean inOrder = true;
+
+    /** For a job without a journal. */
+    public RowPlan(RowSpool all, AnswerCache cache) {
+        this(all, new Fixed(0, LongUnaryOperator.identity()), cache);
+    }
+
+    RowPlan(RowSpool all, Fixed fixed, AnswerCache cache) {
+        this.all = all;
+        this.cache = cache;
+        try {
+            folder = PrivateFolder.temporary();
+            states = new NumberFile(folder.path().resolve("states"));
+            originals = new NumberFile(folder.path().resolve("originals"));
+        } catch (IOException e) {
+            throw RecordBytes.failure(Path.of(System.getProperty("java.io.tmpdir")), e);
+        }
+        try (var table = new KeyTable(folder.path().resolve("keys"), all.count())) {
+            list(table, fixed);
+            search(table);
+            assign(table);
+        } catch (IOException e) {
+            close();
+            throw RecordBytes.failure(folder.path(), e);
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private AnswerKey.Name name(BatchRow row) {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new CancellationException("interrupted");
+        }
+        return cache.identity().key(row).name();
+    }
+
+    private void list(KeyTable table, Fixed fixed) throws IOException {
+        for (long position = 0; position < fixed.count; position++) {
+            long row = fixed.rowAt.applyAsLong(position);
+            AnswerKey.Name name = name(all.get(row));
+            if (table.get(name) == KeyTable.ABSENT) {
+                table.put(name, State.WANTED.at(position));
+            }
+            want(row);
+        }
+        long index = 0;
+        for (BatchRow row : all) {
+            AnswerKey.Name name = name(row);
+            if (table.get(name) == KeyTable.ABSENT) {
+                table.put(name, State.OPEN.at(index));
+            }
+            index++;
+        }
+    }
+
+    private void want(long row) throws IOException {
+        unchanged &= row == originals.size();
+        originals.add(row);
+    }
+
+    private void search(KeyTable table) throws IOException {
+        cache.search(new AnswerCache.Search() {
+            @Override
+            public Optional<BatchRow> wanting(AnswerKey.Name name) throws IOException {
+                long state = table.get(name);
+                return State.OPEN.is(state) ? Optional.of(all.get(State.index(state))) : Optional.empty();
+            }
+
+            @Override
+            public void found(AnswerKey.Name name, BatchRow row, Bytes answer, Hash provider) throws IOException {
+                table.put(name, State.KEPT.at(kept.count()));
+                kept.add(new RowResult(answer, Optional.empty()));
+                providers.add(provider);
+                reusedUnits += row.maxUnits();
+            }
+        });
+    }
+
+    private void assign(KeyTable table) throws IOException {
+        long next = 0;
+        for (BatchRow row : all) {
+            AnswerKey.Name name = name(row);
+            long state = table.get(name);
+            if (State.OPEN.is(state)) {
+                state = State.WANTED.at(originals.size());
+                table.put(name, state);
+                want(states.size());
+            }
+            if (State.KEPT.is(state)) {
+                reused++;
+            } else {
+                inOrder &= State.index(state) == next++;
+            }
+            states.add(state);
+        }
+        unchanged &= originals.size() == all.count();
+        if (!unchanged) {
+            var copy = new RowSpool();
+            selected = copy;
+            for (long position = 0; position < originals.size(); position++) {
+                copy.add(all.get(originals.get(position)));
+            }
+        }
+    }
+
+    /** The rows to compute. */
+    public RowSpool wanted() {
+        return selected == null ? all : selected;
+    }
+
+    /** Whether those are all rows, in their order. */
+    boolean wantsAll() {
+        return unchanged;
+    }
+
+    /** The index of a wanted row among all rows. */
+    long original(long position) {
+        return originals.get(position);
+    }
+
+    /** The same failure, at the row's index among all rows. */
+    public RowFailedException original(RowFailedException failure) {
+        return new RowFailedException(original(failure.row()), failure.reason());
+    }
+
+    /** The rows whose answer is from the cache. */
+    public long reused() {
+        return reused;
+    }
+
+    /** The most that the distinct ones of them could have been charged. */
+    public long reusedUnits() {
+        return reusedUnits;
+    }
+
+    /** The rows that share the answer of a wanted one. */
+    public long duplicates() {
+        return all.count() - reused - originals.size();
+    }
+
+    /** Whether a reused answer is from a provider that has been found false since this plan was made. */
+    public boolean isTainted() {
+        return providers.stream().anyMatch(cache::isFalse);
+    }
+
+    /** The results of all rows, for as long as there are results of the {@link #wanted} ones, which start at the first. */
+    public Iterator<RowResult> results(Iterator<RowResult> fresh) {
+        for (long known = 0; known < computed.count(); known++) {
+            fresh.next();
+        }
+        return new Iterator<>() {
+            private long row;
+
+            @Override
+            public boolean hasNext() {
+                if (row == states.size()) {
+                    return false;
+                }
+                long state = states.get(row);
+                if (State.KEPT.is(state)) {
+                    return true;
+                }
+                while (!inOrder && computed.count() <= State.index(state) && fresh.hasNext()) {
+                    computed.add(fresh.next());
+                }
+                return inOrder ? fresh.hasNext() : computed.count() > State.index(state);
+            }
+
+            @Override
+            public RowResult next() {
+                if (!hasNext()) {
+                    throw new NoSuchElementException();
+                }
+                long state = states.get(row++);
+                if (State.KEPT.is(state)) {
+                    return kept.get(State.index(state));
+                }
+                return inOrder ? fresh.next() : computed.get(State.index(state));
+            }
+        };
+    }
+
+    @Override
+    public void close() {
+        RowSpool copy = selected;
+        try (folder;
+                states;
+                originals;
+                kept;
+                computed) {
+            if (copy != null) {
+                copy.close();
+            }
+        } catch (IOException e) {
+            throw RecordBytes.failure(folder.path(), e);
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package computer.autonet.service.batch;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.engine.batch.RowIdentity;
+import computer.autonet.ml.inference.MarketJson;
+import computer.autonet.port.training.ModelManifest;
+import java.util.Optional;
+
+/** Says which rows of a model have the same answer (BATCH-12). */
+final class RowIdentities {
+    private RowIdentities() {}
+
+    static RowIdentity of(JobModel model) {
+        Hash function = Hash.digest(String.join(
+                " ",
+                model.id().toHex(),
+                model.definition() instanceof ModelManifest manifest
+                        ? manifest.id().toString()
+                        : "",
+                model.function().map(local -> local.function().id().toString()).orElse("")));
+        return model.generates() ? new RowIdentity(function, RowIdentities::withoutIdleSeed) : RowIdentity.of(function);
+    }
+
+    /** Empty for a built-in network, whose answers are not kept: it serves to try a market out. */
+    static Optional<RowIdentity> ofPurchase(JobModel model) {
+        return Optional.of(model)
+                .filter(each -> each.definition() instanceof ModelManifest)
+                .map(RowIdentities::of);
+    }
+
+    /** Greedy decoding draws no random number, so a prompt keeps its answer when it moves to another row. */
+    private static Bytes withoutIdleSeed(Bytes input) {
+        return MarketJson.read(input) instanceof ObjectNode request
+                        && request.path("temperature").isNumber()
+                        && request.get("temperature").doubleValue() == 0
+                        && request.path("seed").canConvertToLong()
+                ? MarketJson.write(request.put("seed", 0))
+                : input;
+    }
+}

@@ -1,0 +1,216 @@
+package computer.autonet.service.batch;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.engine.batch.AnswerCache;
+import computer.autonet.engine.batch.AnswerFolder;
+import computer.autonet.engine.batch.AnswerKeeper;
+import computer.autonet.engine.batch.BatchJournal;
+import computer.autonet.engine.batch.BatchPolicy;
+import computer.autonet.engine.batch.LocalPieces;
+import computer.autonet.engine.batch.PieceBuyer;
+import computer.autonet.engine.batch.RowSpool;
+import computer.autonet.engine.batch.TabMarket;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+
+/** The part of a run that handles money: it finds the market, locks the budget, buys rows into the journal, and returns the rest. */
+final class TabPurchase {
+    private final Session session;
+    private final BatchOrder order;
+    private final Consumer<String> progress;
+    private final JobMarkets markets;
+    private final SoldWork work;
+    private final BatchPolicy policy;
+    private final JournalFolder folder;
+    private final BatchJournal journal;
+    private final Amount earlierCost;
+    private Optional<MarketClient> market;
+    private Optional<RefusedException> fault = Optional.empty();
+    private boolean tabsClosed;
+
+    TabPurchase(BatchPurchase purchase, JobMarkets markets, JournalFolder folder) {
+        session = purchase.session();
+        order = purchase.order();
+        progress = purchase.progress();
+        this.markets = markets;
+        work = markets.work();
+        policy = order.policy(work);
+        this.folder = folder;
+        journal = folder.journal();
+        earlierCost = journal.cost();
+        market = markets.named()
+                .or(() -> journal.locks().map(locks -> new MarketClient(session.client(), locks.market())));
+    }
+
+    BatchPolicy policy() {
+        return policy;
+    }
+
+    /** Empty only if nothing was bought, and no market sells the work. */
+    Optional<MarketClient> market() {
+        return market.or(markets::existing);
+    }
+
+    /** Whether a tab of this job, perhaps of an earlier run, may be open. */
+    boolean mayHaveTab() {
+        return journal.locks().isPresent() && !tabsClosed;
+    }
+
+    /** Returns when the journal has a result for each row. All calls together spend at most the budget. */
+    void buy(RowSpool rows, AnswerCache cache) {
+        if (rows.count() == 0) {
+            if (mayHaveTab()) {
+                BuyerTabs tabs = tabs(market.orElseThrow());
+                closeQuietly(() -> tabs.closeAll(journal));
+            }
+            return;
+        }
+        BuyerTabs tabs = tabs(findOrCreateMarket());
+        announce(rows, tabs);
+        boolean ownTab = policy.ownsTab() && order.budget().isPresent();
+        boolean continued = journal.locks().isPresent();
+        boolean refill = order.budget().isPresent()
+                && journal.tab().filter(BatchJournal.Tab::spent).isPresent();
+        tabsClosed = false;
+        BuyerTabs.Funds funds = ownTab || refill ? tabs.lockFor(journal) : tabs.reuseOrLock();
+        try {
+            journal.setTab(new BatchJournal.Tab(funds.tab(), false));
+            progress.accept("until the result is complete, paid answers are kept in " + folder.path());
+            if (cache.isEnabled()) {
+                progress.accept("for later jobs, they stay encrypted in "
+                        + cache.folder().path() + " for " + AnswerFolder.RETENTION.toDays()
+                        + " days after their last use; --no-cache turns that off");
+            }
+            buy(rows, cache, tabs.market(), funds);
+        } finally {
+            if (ownTab && continued) {
+                // An earlier run's lock may have arrived only after this run began.
+                closeQuietly(() -> tabs.closeAll(journal));
+            } else if (ownTab || (funds.isNew() && Thread.currentThread().isInterrupted())) {
+                closeQuietly(() -> tabs.close(funds.tab()));
+            }
+        }
+        if (!journal.unresolved().isEmpty()) {
+            progress.accept("note: part of the budget stays reserved for "
+                    + Report.count(journal.unresolved().size(), "unanswered request")
+                    + "; only an answer before the deadline is charged");
+        }
+    }
+
+    private BuyerTabs tabs(MarketClient at) {
+        return new BuyerTabs(session, at, order, progress);
+    }
+
+    private MarketClient findOrCreateMarket() {
+        if (order.market().isEmpty() && !journal.hasPurchases()) {
+            BuyerTabs.budget(order);
+            markets.publish();
+        }
+        market = Optional.of(market().orElseGet(markets::create));
+        return market.get();
+    }
+
+    private void announce(RowSpool rows, BuyerTabs tabs) {
+        var funds = new JobFunds(order, rows, markets.providers(tabs.market()));
+        if (journal.hasPurchases()) {
+            progress.accept("continuing: " + journal.rows() + " of " + Report.count(rows.count(), "row")
+                    + " are bought already");
+        } else if (!policy.waitsForProviders()) {
+            funds.requireAffordable(tabs.market().id(), work.round(), tabs.open());
+        }
+        progress.accept("note: the providers read the rows that they compute");
+        funds.noteOnStakes(markets).ifPresent(progress);
+        ProcessId court = tabs.market().terms().court();
+        session.await(session.client().at(Freshness.RECENT).state(court, CourtState.Founded.class))
+                .filter(state -> policy.challenges()
+                        && state.jurors().size() < state.terms().seats())
+                .ifPresent(state -> progress.accept(
+                        "warning: " + court.brief() + " has too few jurors now, so a false answer may go unpunished"));
+    }
+
+    private void buy(RowSpool rows, AnswerCache cache, MarketClient at, BuyerTabs.Funds funds) {
+        Amount spent = journal.cost().minus(earlierCost);
+        BatchPolicy limited = policy.withBudget(order.budget()
+                .map(budget -> funds.available().min(budget.minus(budget.min(spent))))
+                .orElse(funds.available()));
+        var keeper = new AnswerKeeper(journal, rows, cache);
+        try (var local = new LocalPieces(rows, work.format(), work.local());
+                var sellers =
+                        new TabMarket(at, order.payer().key(), funds.tab(), work.round(), order.providers(), limited)) {
+            if (order.share() > 0) {
+                var unused = local.load();
+            }
+            var job = new PieceBuyer.Job(
+                    rows,
+                    work.format(),
+                    local,
+                    journal,
+                    limited,
+                    session.client().timer()::millis,
+                    progress);
+            var buyer = new PieceBuyer(job, sellers, new SecureRandom());
+            try {
+                buyer.run(keeper::update);
+                keeper.finish();
+            } finally {
+                fault = buyer.fault().or(() -> fault);
+                keeper.update();
+            }
+        } catch (CancellationException e) {
+            throw Thread.currentThread().isInterrupted()
+                    ? CliException.ours("INTERRUPTED", "the job was stopped", "run the same command to continue")
+                    : e;
+        } catch (RefusedException e) {
+            if (e.is(Code.INSUFFICIENT_FUNDS)) {
+                journal.setTab(new BatchJournal.Tab(funds.tab(), true));
+            }
+            throw withStatus(fault.filter(found -> policy.blamesFault())
+                    .map(found -> e.is(Code.INSUFFICIENT_FUNDS) ? unaffordable(found, e) : found)
+                    .orElse(e));
+        }
+    }
+
+    /** BATCH-06: keeps the false answer's code, and adds why its rows were not bought again. */
+    private static RefusedException unaffordable(RefusedException fault, RefusedException funds) {
+        return new RefusedException(
+                fault.code(), fault.detail() + ", and " + funds.detail(), funds.remedy() + "; " + fault.remedy());
+    }
+
+    private static RuntimeException withStatus(RefusedException e) {
+        return e.code().equals("ANSWER_FALSE") ? CliException.ours(e.code(), e.detail(), e.remedy()) : e;
+    }
+
+    void requireNoFault() {
+        if (fault.isPresent() && policy.failsOnFault()) {
+            progress.accept("the result is complete, and has no answer of that provider");
+            throw withStatus(fault.get());
+        }
+    }
+
+    /** BATCH-08: this also runs after an interrupt. A failure here must hide neither the results nor the job's own error. */
+    private void closeQuietly(Runnable closeTabs) {
+        boolean interrupted = Thread.interrupted();
+        try {
+            closeTabs.run();
+            tabsClosed = true;
+        } catch (RuntimeException e) {
+            progress.accept("warning: the tab is still open (" + e.getMessage() + "); run market close "
+                    + market.orElseThrow().id().brief());
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}
