@@ -22,7 +22,7 @@ from dataclasses import asdict, dataclass
 from functools import partial
 from pathlib import Path
 
-from batch_jobs import CORPUS, JOBS, Job, Training
+from batch_jobs import CORPUS, ENCODER, JOBS, Job, Labelling, Training
 from batch_network import (
     CORES,
     LAUNCHER,
@@ -67,6 +67,16 @@ def save(file: Path, value: object) -> None:
     draft.replace(file)
 
 
+def finish(job: Job, machine: Path, first: Run, cores: float | None) -> Run:
+    """Adds the training that follows a labelling. It runs without a quota, and its CPU time is converted."""
+    if not isinstance(job, Labelling):
+        return first
+    # Downloads the encoder, and unpacks libraries.
+    run(machine, ["predict", ENCODER, str(job.write(machine.parent, 1)), "--out", "one.csv"])
+    later = run(machine, job.training(Path(first.result["file"])))
+    return Run(first.seconds + later.cpu_seconds / (cores or 1), first.cpu_seconds + later.cpu_seconds, first.result)
+
+
 def run_locally(job: Job, parent: Path, rows: int, cores: float | None = None) -> Run:
     """Runs the job on one machine, unless that run is saved."""
     folder = parent / f"{'limited' if cores else 'local'}-{rows}"
@@ -76,7 +86,8 @@ def run_locally(job: Job, parent: Path, rows: int, cores: float | None = None) -
         machine = emptied(folder) / folder.name
         # Downloads the model and unpacks libraries, as the buyer's warm-up does.
         run(machine, ["predict", job.model, str(job.write(folder, 1)), "--out", "one.csv"])
-        save(saved, asdict(run(machine, job.local(job.write(folder, rows), folder / "result"), cores)))
+        first = run(machine, job.local(job.write(folder, rows), folder / "result"), cores)
+        save(saved, asdict(finish(job, machine, first, cores)))
     return Run(**json.loads(saved.read_text()))
 
 
@@ -134,6 +145,9 @@ def measure_part(job: Job, part: Part, network: Network, baseline: Baseline) -> 
         END_OF_PURCHASE if trains else None,
         partial(disturb, network, ideal_seconds / 3) if part.variant == "faults" else None,
     )
+    purchase_seconds = bought.seconds
+    bought = finish(job, network.folder / "owner", bought, CORES)
+    used["BuyerCpuSeconds"] = bought.cpu_seconds
     figures = {
         **used,
         "Rows": part.rows,
@@ -145,7 +159,7 @@ def measure_part(job: Job, part: Part, network: Network, baseline: Baseline) -> 
     }
     if estimate:
         # The estimate is for machines with one whole core.
-        figures["EstimateRatio"] = estimate / (bought.seconds * CORES)
+        figures["EstimateRatio"] = estimate / (purchase_seconds * CORES)
     if not job.agrees(baseline.large, bought, part.rows):
         raise RuntimeError(f"the bought and the local result differ; discarded {figures}")
     if used["QuotaShare"] < MIN_QUOTA_SHARE:
@@ -166,7 +180,7 @@ def measure_job(name: str, parts: list[Part], folder: Path, seconds: int) -> Non
     """Saves the figures of the baseline and of each part. Successive parts share a growing network where they can."""
     job = JOBS[name]
     large = max(part.rows for part in parts)
-    small = large if isinstance(job, Training) else job.rows(SMALL_WORK * seconds)
+    small = large if isinstance(job, (Training, Labelling)) else job.rows(SMALL_WORK * seconds)
     if large > small:
         # The same size whichever parts are named, so that later runs share it.
         large = max(large, Part.parse(f"{name}-16", seconds).rows)

@@ -9,6 +9,13 @@ from pathlib import Path
 from batch_network import LAUNCHER, SLOWDOWN, Run
 
 CORPUS = Path(LAUNCHER).parent / os.environ.get("AUTONET_TEST_DATA", "../shared") / "data/shakespeare/input.txt"
+QUERIES = CORPUS.parents[1] / "banking77/train.csv"
+# Those of docs/guides/label.md.
+TOPICS = (
+    "age_limit,apple_pay_or_google_pay,cancel_transfer,card_arrival,"
+    "exchange_rate,lost_or_stolen_card,request_refund,terminate_account"
+)
+QUESTION = "Classify the message of a bank's customer. Answer with one of: {choices}. Message: {text}"
 ENCODER = "sentence-transformers/all-MiniLM-L6-v2"
 LABELS = ("early", "middle", "late")
 # The default piece time and timeout, slowed like everything else.
@@ -43,13 +50,13 @@ class Job:
         return file
 
     def local(self, file: Path, out: Path) -> list[str]:
-        return ["predict", self.model, str(file), "--out", str(out), *self.flags]
+        return ["predict", self.model, str(file), "--out", str(out), "--no-cache", *self.flags]
 
     def infer(self, published: str, file: Path) -> list[str]:
         return ["infer", "--model", published, "--input", str(file), *self.flags]
 
     def purchase(self, published: str, file: Path, out: Path) -> list[str]:
-        return [*self.infer(published, file), "--out", str(out), *PURCHASE]
+        return [*self.infer(published, file), "--out", str(out), "--no-cache", *PURCHASE]
 
     def agrees(self, local: Run, bought: Run, rows: int) -> bool:
         """The local run may have had more rows."""
@@ -79,8 +86,33 @@ class Training(Job):
         return sum(bought.result["features"][key] for key in ("checked", "repeated", "computedHere"))
 
 
+class Labelling(Job):
+    """A language model labels bank queries, and a head on the frozen encoder learns the labels. Only the time matters here."""
+
+    def write(self, folder: Path, rows: int, seed: int = 1) -> Path:
+        with QUERIES.open(newline="", encoding="utf-8") as table:
+            texts = list(dict.fromkeys(row["text"] for row in csv.DictReader(table)))
+        random.Random(seed).shuffle(texts)
+        if rows > len(texts):
+            raise ValueError(f"there are only {len(texts)} queries; lower --seconds")
+        file = folder / f"rows-{seed}-{rows}.csv"
+        with file.open("w", newline="", encoding="utf-8") as table:
+            csv.writer(table).writerows([text] for text in ["text", *texts[:rows]])
+        return file
+
+    def training(self, out: Path) -> list[str]:
+        return ["train", str(out), "--model", ENCODER, "--text", "text", "--label", "choice", "--out", f"{out}-model"]
+
+
 JOBS = {
     "embed": Job(ENCODER, 90, 12, []),
     "generate": Job("HuggingFaceTB/SmolLM2-135M", 12, 1.6, ["--max-tokens", "64"]),
     "features": Training(ENCODER, 90, 12, ["--text", "text", "--label", "place"]),
+    "label": Labelling(
+        "HuggingFaceTB/SmolLM2-135M-Instruct",
+        0,
+        5,
+        # Without sampling, so small a model gives every text the first topic, from which nothing can be trained.
+        ["--chat", "--temperature", "1", "--template", QUESTION, "--choices", TOPICS, "--keep", "text"],
+    ),
 }

@@ -21,7 +21,7 @@ record BatchBenchmark(List<String> named) implements Benchmark {
                 List.of("embed-8-small", "embed-8", "embed-16", "generate-8-small", "generate-8", "generate-16"));
         if (!named.isEmpty()) {
             parts.addAll(List.of("embed-16-small", "generate-16-small"));
-            parts.addAll(List.of("features-8", "embed-8-faults", "embed-16-cold"));
+            parts.addAll(List.of("features-8", "label-8", "embed-8-faults", "embed-16-cold"));
         }
         Benchmark.retainParts(name(), parts, named);
         // Unlike the scratch folder, this keeps baselines and finished parts for the next run.
