@@ -6,11 +6,7 @@ import computer.autonet.api.PredictOptions;
 import computer.autonet.base.Hash;
 import computer.autonet.base.TerminalText;
 import computer.autonet.cli.market.TextFlags;
-import computer.autonet.cli.project.PredictionOptions;
-import computer.autonet.service.batch.FileInference;
-import computer.autonet.service.batch.FileRequest;
 import computer.autonet.service.batch.JobModel;
-import computer.autonet.support.Cores;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.OutputOptions;
@@ -18,7 +14,6 @@ import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Topic;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +61,7 @@ final class PromptFlags {
         return settings.options();
     }
 
-    /** Whether a file needs {@link #runFile}, as far as that is known without loading the model. */
+    /** Whether a file runs in pieces, as at a market, as far as that is known without loading the model. */
     boolean runsInPieces(Path model) {
         return keepGoing || settings.embeds() || settings.fillsColumns() || JobModel.namesBase(model);
     }
@@ -75,15 +70,6 @@ final class PromptFlags {
     void refuseSampling(CommandSpec command) {
         new GivenFlags(command)
                 .onlyWith("--prompt", "--chat", "--max-tokens", "--temperature", "--top-p", "--seed", "--stop");
-    }
-
-    /** Runs a file as {@code infer} does at a market. */
-    void runFile(Path model, Path input, PredictionOptions options, OutputOptions output) {
-        FileRequest request = settings.request(options, input, output.json(), keepGoing, Optional.empty());
-        JobModel local = JobModel.local(model, settings.quantization(), Cores.DEFAULT_THREADS, output::progress);
-        output.print(
-                new FileInference(local, request, output::progress).runHere(),
-                request.output().out());
     }
 
     /** Prints the continuation as it is generated, or as JSON at the end. */

@@ -67,16 +67,7 @@ public final class GenerationJson {
     }
 
     static ModelManifest plain(ModelManifest manifest) {
-        Map<String, String> settings = new TreeMap<>(manifest.settings());
-        settings.remove(SETTING);
-        return new ModelManifest(
-                manifest.family(),
-                manifest.schema(),
-                settings,
-                manifest.frozen(),
-                manifest.preprocessing(),
-                manifest.parameterCount(),
-                manifest.costPerExample());
+        return manifest.withoutSetting(SETTING);
     }
 
     /** Whether only the {@link #extended(ModelManifest)} function answers it. */

@@ -44,10 +44,6 @@ public final class MarketGenerator implements MarketModel {
     /** Whether it answers the requests of LLAMA-21. */
     private final boolean extended;
 
-    MarketGenerator(TextGenerator generator) {
-        this(generator, false);
-    }
-
     private MarketGenerator(TextGenerator generator, boolean extended) {
         this.generator = generator;
         this.extended = extended;

@@ -1,212 +1,316 @@
 package computer.autonet.service.batch;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.CodedException;
-import computer.autonet.engine.batch.BatchRow;
+import computer.autonet.engine.batch.FramedPieces;
 import computer.autonet.engine.batch.PieceFormat;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.dataset.PromptInputs;
+import computer.autonet.ml.data.dataset.PromptTemplate;
 import computer.autonet.ml.data.dataset.TextInputs;
-import computer.autonet.ml.data.table.TextLines;
+import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.data.table.CorpusChat;
+import computer.autonet.ml.inference.GenerationJson;
+import computer.autonet.ml.inference.MarketGenerator;
 import computer.autonet.ml.inference.MarketJson;
+import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GenerationSettings;
-import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.language.PromptTokenizer;
+import computer.autonet.port.market.LocalFunction;
+import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.training.DataFileException;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.service.serve.BatchCompletions;
 import computer.autonet.service.serve.Predictor;
-import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.OutputFile;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Report;
-import java.io.BufferedOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.OptionalInt;
-import java.util.function.BiConsumer;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Generates a text for each prompt of a file, or embeds each text. */
+/** Generates an answer for each prompt or batch line of a file. */
 final class TextTask implements FileTask {
-    /** Printed results are held in memory. */
-    private static final int MAX_PRINTED = 1_000;
+    private static final List<String> URLS =
+            List.of(BatchCompletions.CHAT, BatchCompletions.COMPLETIONS, BatchCompletions.RESPONSES);
+    private static final int MAX_NAMED_FIELDS = 20;
 
     private final JobModel model;
+    private final ModelManifest manifest;
     private final FileRequest request;
+    private final PromptSettings settings;
     private final Consumer<String> progress;
-    private boolean openAi;
+    private final InputCounts counts = new InputCounts();
+    private final AnswerColumns columns;
+    private final ResultTable table;
+    private boolean mayExtend = true;
+    private boolean extended;
+    private boolean batchLines;
 
     TextTask(JobModel model, FileRequest request, Consumer<String> progress) {
         this.model = model;
+        this.manifest = (ModelManifest) model.definition();
         this.request = request;
+        this.settings = request.prompts();
         this.progress = progress;
-    }
-
-    static BatchRow embeddingRow(String text) {
-        return new BatchRow(PieceRows.text(text), 1, ModelFormats.EMBEDDING_BYTES, Bytes.EMPTY);
+        FileRequest.refuseIf(
+                settings.template().isPresent() && request.input().text().isPresent(),
+                "--text and --template exclude each other",
+                "name the column in the template, as in {"
+                        + request.input().text().orElse("") + "}");
+        columns = new AnswerColumns(settings, counts);
+        table = new ResultTable(request, columns, progress);
     }
 
     @Override
     public PieceFormat format() {
-        return model.generates() ? ModelFormats.prompts(model.takesPieces()) : ModelFormats.embeddings();
+        PieceFormat format = ModelFormats.prompts(model.takesPieces());
+        return format instanceof FramedPieces framed
+                ? new FramedPieces(framed.sizes(), framed.wellFormed().and(columns::obeysFormat))
+                : format;
+    }
+
+    @Override
+    public void keepFunction() {
+        mayExtend = GenerationJson.isExtended(manifest);
+    }
+
+    /** Plain rows keep the function that every release sells. */
+    @Override
+    public JobModel answering(JobModel given) {
+        if (!extended) {
+            return given;
+        }
+        ModelManifest other = GenerationJson.extended(manifest);
+        return new JobModel(
+                other,
+                given.id(),
+                given.round(),
+                given.function()
+                        .map(local -> new LocalFunction(
+                                new MarketFunction.Model(other, ((MarketFunction.Model) local.function()).trained()),
+                                local.blobs())),
+                given.published(),
+                given.takesPieces(),
+                given.preprocessing(),
+                () -> MarketGenerator.extended(given.local().get()));
+    }
+
+    @Override
+    public InputCounts counts() {
+        return counts;
+    }
+
+    private BatchCompletions completions() {
+        return new BatchCompletions(tokenizer(), mayExtend);
+    }
+
+    private Optional<PromptTokenizer> tokenizer() {
+        try {
+            return Optional.of(
+                    LanguageModels.tokenizer(manifest, model.preprocessing().get()));
+        } catch (CodedException e) {
+            if (!e.code().equals("MODEL_CONFIDENTIAL")) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     @Override
     public void read(RowSpool rows, InputLines lines) {
-        try {
-            TextInputs.open(
-                    request.input(),
-                    InputLines.sink(request.keepGoing(), progress, lines::add),
-                    file -> read(file, rows, lines));
+        FileRequest.refuseIf(
+                !mayExtend && settings.format().isPresent(),
+                "this market sells the model without --choices and --schema",
+                "name the model with --model instead of --market");
+        try (BatchCompletions completions = completions()) {
+            TextInputs.open(request.input(), InputLines.sink(request.keepGoing(), progress, lines::add), file -> {
+                batchLines = request.input().text().isEmpty() && BatchLines.areIn(file);
+                if (batchLines) {
+                    readBatchLines(file, completions, rows, lines);
+                } else {
+                    readPrompts(file, completions, rows, lines);
+                }
+            });
         } catch (DataFileException e) {
             throw Predictor.inputError(e);
         }
     }
 
-    private void read(DataFile file, RowSpool rows, InputLines lines) {
-        openAi = request.input().text().isEmpty() && OpenAiRequests.areIn(file);
-        if (openAi) {
-            FileRequest.refuseIf(
-                    !request.input().keep().isEmpty(), "--keep does not apply to batch lines", "use their custom_id");
-            if (model.generates()) {
-                GenerationSettings usual = request.prompts().generation();
-                file.note("a line without its own settings gets --max-tokens " + usual.maxTokens() + ", --temperature "
-                        + usual.temperature() + " and --top-p " + usual.topP());
-            }
-            readRequests(file, rows, lines);
-        } else {
-            TextInputs.read(
-                    file,
-                    request.input(),
-                    model.generates(),
-                    row -> add(
-                            row.line(),
-                            row.kept(),
-                            () -> List.of(
-                                    model.generates()
-                                            ? request.prompts().row(row.text(), row.turns(), lines.count())
-                                            : embeddingRow(row.text())),
-                            rows,
-                            lines));
-        }
-    }
-
-    private void readRequests(DataFile file, RowSpool rows, InputLines lines) {
-        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
-        try (var ids = new CustomIds(CustomIds.BUCKETS)) {
-            var requests = new OpenAiRequests(model.generates(), request.prompts(), ids);
-            TextLines.forEach(file, (text, number) -> {
-                JsonNode line = MarketJson.read(Bytes.of(text.getBytes(UTF_8)));
-                add(number, OpenAiRequests.echoed(line), () -> requests.rows(line, number, lines.count()), rows, lines);
+    private void readBatchLines(DataFile file, BatchCompletions completions, RowSpool rows, InputLines lines) {
+        FileRequest.refuseIf(
+                settings.template().isPresent() || settings.format().isPresent(),
+                "--template, --choices and --schema do not apply to batch lines",
+                "give each line its response_format or structured_outputs");
+        GenerationSettings usual = settings.generation();
+        file.note("a line without its own settings gets --max-tokens " + usual.maxTokens() + ", --temperature "
+                + usual.temperature() + " and --top-p " + usual.topP());
+        Set<String> dropped = new TreeSet<>();
+        BatchLines.readWithErrors(file, request, URLS, rows, lines, line -> {
+            ObjectNode body = RequestBodies.ofLine(line, settings.system(), field -> {
+                if (dropped.size() < MAX_NAMED_FIELDS) {
+                    dropped.add(field);
+                }
             });
-        } catch (UncheckedIOException e) {
-            throw CliException.io("FILE_NOT_WRITTEN", temporary, Objects.requireNonNull(e.getCause()));
-        } catch (IOException e) {
-            throw CliException.io("FILE_NOT_WRITTEN", temporary, e);
+            return accept(completions.plan(line.url(), body, usual, line.index()));
+        });
+        if (!dropped.isEmpty()) {
+            file.note("the model does not see these fields of messages: " + Cells.list(dropped));
         }
     }
 
-    private void add(
-            long number, Map<String, String> kept, Supplier<List<BatchRow>> encoder, RowSpool rows, InputLines lines) {
-        List<BatchRow> encoded;
-        try {
-            encoded = encoder.get();
-            if (!model.takesPieces()) {
-                encoded.forEach(ModelFormats::requireLoggable);
+    private BatchLines.Rows accept(BatchCompletions.Plan plan) {
+        if (!model.takesPieces()) {
+            plan.rows().forEach(ModelFormats::requireLoggable);
+        }
+        extended |= plan.extended();
+        return new BatchLines.Rows(plan.rows(), plan.error());
+    }
+
+    private void readPrompts(DataFile file, BatchCompletions completions, RowSpool rows, InputLines lines) {
+        var inputs = new PromptInputs(file, request.input(), row -> {
+            BatchLines.Rows read;
+            try {
+                read = accept(plan(row.prompt(), lines.count(), completions, file));
+                if (read.error().isEmpty()) {
+                    inspect(row, lines.count() == 0, completions, file);
+                }
+            } catch (CodedException e) {
+                read = new BatchLines.Rows(List.of(), Optional.of(e));
             }
-        } catch (CodedException e) {
-            if (!request.keepGoing()) {
-                throw FileInference.badRow(request, "line " + number, e);
-            }
-            lines.add(new InputLines.Line(Long.toString(number), "", kept, 0, InputLines.message(e)));
+            BatchLines.add(request, row.line(), row.kept(), read, rows, lines);
+        });
+        if (settings.template().isEmpty()) {
+            inputs.read(settings.chat());
             return;
         }
-        encoded.forEach(rows::add);
-        lines.add(new InputLines.Line(Long.toString(number), "", kept, encoded.size(), ""));
+        Map<String, String> constants = new HashMap<>();
+        settings.schemaTree()
+                .ifPresent(schema -> constants.put(
+                        "schema", new String(MarketJson.write(schema).toArray(), StandardCharsets.UTF_8)));
+        if (!settings.choices().isEmpty()) {
+            constants.put("choices", String.join(", ", settings.choices()));
+        }
+        inputs.read(new PromptTemplate(settings.template().get()), constants);
+    }
+
+    /** Each input takes the next seed, so that equal prompts differ. */
+    private BatchCompletions.Plan plan(
+            PromptInputs.Prompt prompt, long index, BatchCompletions completions, DataFile file) {
+        if (prompt.text().isEmpty() && prompt.chat().isEmpty()) {
+            throw new UserError("PROMPT_INVALID", "the prompt is empty", "give one");
+        }
+        GenerationSettings usual = settings.generation();
+        List<ChatTurn> turns = turns(prompt);
+        Optional<CorpusChat> toolChat = prompt.chat().filter(CorpusChat::usesTools);
+        if (toolChat.isEmpty()
+                && settings.choices().isEmpty()
+                && settings.schema().isEmpty()) {
+            return completions.plan(prompt.text(), turns, usual.withSeed(usual.seed() + index));
+        }
+        if (toolChat.isPresent() && !completions.showsTools()) {
+            file.warn("the model's chat template has no tools, so the model does not see them");
+        }
+        ObjectNode body = toolChat.map(
+                        chat -> RequestBodies.ofToolChat(chat, settings.system(), completions.showsTools()))
+                .orElseGet(() -> turns.isEmpty() ? GenerationJson.text(prompt.text()) : GenerationJson.chat(turns));
+        return completions.plan(
+                turns.isEmpty() ? BatchCompletions.COMPLETIONS : BatchCompletions.CHAT,
+                RequestBodies.restrict(body, settings),
+                usual,
+                index);
+    }
+
+    /** Empty for a text that is continued as it is. */
+    private List<ChatTurn> turns(PromptInputs.Prompt prompt) {
+        List<ChatTurn> turns = new ArrayList<>(prompt.chat()
+                .map(CorpusChat::turns)
+                .orElse(settings.chat() ? List.of(new ChatTurn("user", prompt.text())) : List.of()));
+        if (!turns.isEmpty() && !turns.get(0).role().equals("system")) {
+            settings.system().ifPresent(message -> turns.add(0, new ChatTurn("system", message)));
+        }
+        return turns;
+    }
+
+    /** Reports what makes a valid prompt's answer worthless. */
+    private void inspect(PromptInputs.Row row, boolean first, BatchCompletions completions, DataFile file) {
+        PromptInputs.Prompt prompt = row.prompt();
+        List<ChatTurn> turns = turns(prompt);
+        String origin = Long.toString(row.line());
+        if (prompt.lacksCell()) {
+            counts.add(
+                    InputCounts.Kind.EMPTY,
+                    origin,
+                    "a column of the template is empty",
+                    "the prompt is sent without it");
+        } else if ((turns.isEmpty()
+                        ? prompt.text()
+                        : turns.get(turns.size() - 1).content())
+                .isBlank()) {
+            counts.add(
+                    InputCounts.Kind.EMPTY, origin, "the prompt or its last message is blank", "it is sent as it is");
+        }
+        if (!first) {
+            return;
+        }
+        List<String> wanted = new ArrayList<>(settings.choices());
+        settings.schemaTree()
+                .ifPresent(schema -> schema.path("properties").fieldNames().forEachRemaining(wanted::add));
+        String shown = (prompt.text() + turns).toLowerCase(Locale.ROOT);
+        if (!wanted.isEmpty() && wanted.stream().noneMatch(word -> shown.contains(word.toLowerCase(Locale.ROOT)))) {
+            String name = settings.choices().isEmpty() ? "schema" : "choices";
+            file.note("the model does not see the " + name + ", and may answer worse; show it with {" + name
+                    + "} in --template");
+        }
+        if (turns.isEmpty()
+                && (!wanted.isEmpty() || settings.template().isPresent())
+                && completions.isKnownChatModel()) {
+            file.note("the prompts are continued as plain text; this model follows instructions better with --chat");
+        }
     }
 
     @Override
     public void requireDeliverable(InputLines lines) {
-        if (request.output().out().isEmpty() && (openAi || lines.count() > MAX_PRINTED)) {
-            throw CliException.users(
-                    "INPUT_INVALID",
-                    (openAi ? "the results of batch lines" : "more than " + MAX_PRINTED + " results")
-                            + " cannot be printed",
-                    "write them to a file with --out");
+        if (!batchLines) {
+            table.requireDeliverable(lines);
         }
     }
 
     @Override
     public void write(InputLines lines, Supplier<Iterator<RowResult>> results, Report report) {
-        if (request.output().out().isEmpty()) {
-            List<Report> printed = new ArrayList<>();
-            join(
-                    lines,
-                    results.get(),
-                    table -> (line, outputs) -> printed.add(
-                            table.report(line, outputs, request.output().json())));
-            report.with("inputs", lines.count()).with("predictions", printed);
+        if (!batchLines) {
+            table.write(lines, results, report);
             return;
         }
-        Path out = request.output().out().get();
-        try {
-            if (Files.exists(out)
-                    && Files.exists(request.input().path())
-                    && Files.isSameFile(out, request.input().path())) {
-                throw CliException.users("FILE_NOT_WRITTEN", out + " is the input", "choose another --out");
-            }
-            OutputFile.write(
-                    out, draft -> save(lines, results, draft, out.toString().matches("(?is).*\\.(jsonl|ndjson)")));
-        } catch (IOException e) {
-            throw CliException.io("FILE_NOT_WRITTEN", out, e);
+        try (BatchCompletions completions = completions()) {
+            ResultTable.writeJsonLines(
+                    request, lines, results, report, progress, (line, outputs) -> response(line, outputs, completions));
         }
-        report.with("inputs", lines.count()).with("file", out);
     }
 
-    private Path save(InputLines lines, Supplier<Iterator<RowResult>> results, Path draft, boolean json)
-            throws IOException {
-        try (var file = new BufferedOutputStream(Files.newOutputStream(draft), 1 << 16)) {
-            join(lines, results.get(), table -> (line, outputs) -> {
-                try {
-                    if (openAi || json) {
-                        file.write(MarketJson.write(
-                                        openAi ? OpenAiResponses.line(line, outputs) : table.json(line, outputs))
-                                .toArray());
-                        file.write('\n');
-                    } else {
-                        file.write(table.csv(line, outputs).getBytes(UTF_8));
-                    }
-                } catch (IOException e) {
-                    throw CliException.io("FILE_NOT_WRITTEN", draft, e);
-                }
-            });
-        }
-        return draft;
-    }
-
-    private void join(
-            InputLines lines,
-            Iterator<RowResult> results,
-            Function<TextResults, BiConsumer<InputLines.Line, List<Bytes>>> writer) {
-        if (model.generates()) {
-            lines.join(results, writer.apply(new TextResults(OptionalInt.empty(), request.keepGoing())));
-        } else {
-            var vectors = new VectorResults(results);
-            // The first number counts the tokens.
-            lines.join(
-                    vectors,
-                    writer.apply(
-                            new TextResults(OptionalInt.of(Math.max(0, vectors.width() - 1)), request.keepGoing())));
-        }
+    private JsonNode response(InputLines.Line line, List<Bytes> outputs, BatchCompletions completions) {
+        AnswerColumns.countCut(line, outputs.stream().map(MarketJson::read), "", counts);
+        return BatchLines.response(
+                line,
+                outputs,
+                (given, body) -> body.setAll(completions.answer(
+                        given.url(),
+                        RequestBodies.ofLine(given, settings.system(), field -> {}),
+                        settings.generation(),
+                        given.line(),
+                        outputs)));
     }
 }

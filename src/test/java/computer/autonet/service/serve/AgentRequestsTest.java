@@ -58,7 +58,7 @@ class AgentRequestsTest {
                         List.of("Three ", "found.")));
     }
 
-    private static Path withSpecialTags(Path model) throws IOException {
+    static Path withSpecialTags(Path model) throws IOException {
         Path copy = Files.createDirectory(Path.of(model + "-special"));
         for (String name : model.toFile().list()) {
             Files.copy(model.resolve(name), copy.resolve(name));

@@ -32,6 +32,7 @@ public final class PromptInputs {
     private static final String PROMPT = "prompt";
     private static final String TEXT = "text";
     private static final String MESSAGES = "messages";
+    private static final int SAMPLED_LINES = 10;
     private static final int MAX_NAMED_FIELDS = 20;
 
     /**
@@ -110,8 +111,7 @@ public final class PromptInputs {
     }
 
     private void readRecords(boolean asChat) {
-        // Unless its list is expected, a file with one chat is read as an envelope around rows of messages.
-        TableFile table = TableFile.open(file, List.of(PROMPT, TEXT, MESSAGES + ".0", "conversations.0"));
+        TableFile table = TableFile.open(file, expectedFields());
         Optional<Integer> own = table.find(PROMPT).or(() -> table.find(TEXT));
         boolean chats = table.columns().stream().map(Cells::columnKey).anyMatch(CorpusRecord::isPartOfChat);
         Optional<Integer> column = own.or(() -> CorpusRecord.PROMPTS.stream()
@@ -144,6 +144,16 @@ public final class PromptInputs {
                     + (asChat || chats ? "" : "a system message needs --chat, and ")
                     + "--template can name any column");
         }
+    }
+
+    /** Unless its list is expected, a file with one chat is read as an envelope around rows of messages. */
+    private List<String> expectedFields() {
+        String start = String.join("", TextLines.first(file, SAMPLED_LINES));
+        boolean chat = (start.contains("\"role\"") && start.contains("\"content\""))
+                || (start.contains("\"from\"") && start.contains("\"value\""));
+        return chat
+                ? List.of(PROMPT, TEXT, MESSAGES + ".0", "conversations.0", "conversation.0", PROMPT + ".0")
+                : List.of(PROMPT, TEXT);
     }
 
     private void count(String field, boolean read) {

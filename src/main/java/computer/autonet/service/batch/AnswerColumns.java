@@ -1,0 +1,180 @@
+package computer.autonet.service.batch;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import computer.autonet.base.Bytes;
+import computer.autonet.ml.grammar.ContentFormat;
+import computer.autonet.ml.inference.GenerationJson;
+import computer.autonet.ml.inference.MarketJson;
+import computer.autonet.service.output.ResultColumn;
+import computer.autonet.support.JsonMappers;
+import computer.autonet.support.UserError;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The columns that a language model fills: its text, its choice or the fields of its schema, and how the answer ended. */
+final class AnswerColumns implements ResultLayout {
+    private static final List<ResultColumn> STATISTICS = List.of(
+            ResultColumn.text("finish"),
+            ResultColumn.integer("prompt_tokens"),
+            ResultColumn.integer("completion_tokens"));
+
+    private final Optional<ContentFormat> format;
+
+    /** By the name of the property; empty unless there is a schema. */
+    private final Map<String, ResultColumn> fields = new LinkedHashMap<>();
+
+    private final InputCounts counts;
+
+    AnswerColumns(PromptSettings settings, InputCounts counts) {
+        this.format = settings.format();
+        this.counts = counts;
+        settings.schemaTree().ifPresent(schema -> {
+            JsonNode properties = schema.path("properties");
+            properties.forEachEntry((name, property) -> {
+                String column = name;
+                while (isStatistic(column) || (!column.equals(name) && properties.has(column))) {
+                    column = "answer_" + column;
+                }
+                fields.put(name, column(column, types(property, schema).collect(Collectors.toSet())));
+            });
+        });
+    }
+
+    private static boolean isStatistic(String name) {
+        return STATISTICS.stream().anyMatch(column -> column.name().equals(name));
+    }
+
+    /** The JSON types, apart from null, that a compiled schema allows. "any" stands for unknown ones. */
+    private static Stream<String> types(JsonNode schema, JsonNode root) {
+        if (schema.has("$ref")) {
+            return types(root.at(schema.get("$ref").asText().substring(1)), root);
+        }
+        for (String union : List.of("anyOf", "oneOf", "allOf")) {
+            if (schema.has(union)) {
+                return schema.get(union).valueStream().flatMap(option -> types(option, root));
+            }
+        }
+        JsonNode stated = schema.path("type");
+        Stream<String> types;
+        if (schema.has("enum") || schema.has("const")) {
+            types = (schema.has("enum") ? schema.get("enum").valueStream() : Stream.of(schema.get("const")))
+                    .map(AnswerColumns::typeOf);
+        } else {
+            types = stated.isArray() ? stated.valueStream().map(JsonNode::asText) : Stream.of(stated.asText("any"));
+        }
+        return types.filter(type -> !type.equals("null"));
+    }
+
+    private static String typeOf(JsonNode value) {
+        return switch (value.getNodeType()) {
+            case STRING -> "string";
+            case NUMBER -> value.isIntegralNumber() ? "integer" : "number";
+            case BOOLEAN -> "boolean";
+            case NULL -> "null";
+            default -> "any";
+        };
+    }
+
+    private static ResultColumn column(String name, Set<String> types) {
+        return switch (types.stream().sorted().collect(Collectors.joining(" "))) {
+            case "string" -> ResultColumn.text(name);
+            case "integer" -> ResultColumn.integer(name);
+            case "number", "integer number" -> ResultColumn.float64(name);
+            case "boolean" -> ResultColumn.bool(name);
+            default -> ResultColumn.json(name);
+        };
+    }
+
+    @Override
+    public List<ResultColumn> columns() {
+        return Stream.concat(
+                        fields.isEmpty()
+                                ? Stream.of(ResultColumn.text(format.isEmpty() ? "text" : "choice"))
+                                : fields.values().stream(),
+                        STATISTICS.stream())
+                .toList();
+    }
+
+    /** Whether an untrusted answer obeys the format. That needs no model, so every answer is checked. */
+    boolean obeysFormat(Bytes output) {
+        JsonNode answer = MarketJson.read(output);
+        return format.isEmpty() || GenerationJson.isCut(answer) || format.get().allows(content(answer));
+    }
+
+    /** A choice that continues a plain prompt begins with a space. */
+    private static String content(JsonNode answer) {
+        return answer.path("text").asText().stripLeading();
+    }
+
+    /** Counts an input if one of its answers is cut. */
+    static void countCut(InputLines.Line line, Stream<JsonNode> answers, String consequence, InputCounts counts) {
+        // An answer without a generated token has only scored its prompt.
+        answers.filter(GenerationJson::isCut)
+                .map(answer -> answer.path("finish").asText().equals("length") ? answer : MissingNode.getInstance())
+                .filter(answer -> answer.path("completion_tokens").asInt(1) > 0)
+                .findFirst()
+                .ifPresent(answer -> counts.add(
+                        InputCounts.Kind.CUT_ANSWER,
+                        line.origin(),
+                        "the answer is cut" + consequence,
+                        answer.isMissingNode()
+                                ? "its schema takes too much work to follow, so simplify it"
+                                : "raise the token limit, or shorten a prompt that nearly fills the context"));
+    }
+
+    @Override
+    public List<@Nullable Object> cells(InputLines.Line line, List<Bytes> outputs) {
+        JsonNode answer = MarketJson.read(outputs.get(0));
+        countCut(line, Stream.of(answer), format.isEmpty() ? "" : ", and its cells are empty", counts);
+        boolean cut = GenerationJson.isCut(answer);
+        List<@Nullable Object> cells = new ArrayList<>();
+        if (format.isEmpty()) {
+            cells.add(answer.path("text").asText());
+        } else if (fields.isEmpty()) {
+            cells.add(cut ? null : content(answer));
+        } else {
+            JsonNode object = cut ? MissingNode.getInstance() : parse(content(answer));
+            fields.forEach((name, column) -> cells.add(cell(column, object.path(name))));
+        }
+        cells.add(answer.path("finish").asText());
+        cells.add(answer.path("prompt_tokens").intValue());
+        cells.add(answer.path("completion_tokens").intValue());
+        return cells;
+    }
+
+    private static JsonNode parse(String text) {
+        try {
+            return JsonMappers.JSON.readTree(text);
+        } catch (JsonProcessingException e) {
+            throw new UserError("ANSWER_INVALID", "the answer is not valid JSON", "simplify the schema", e);
+        }
+    }
+
+    private static @Nullable Object cell(ResultColumn column, JsonNode value) {
+        if (value.isMissingNode() || value.isNull()) {
+            return null;
+        }
+        if (column.type() == ResultColumn.Type.INTEGER && !value.canConvertToLong()) {
+            throw new UserError(
+                    "ANSWER_INVALID",
+                    "the value of " + column.name() + " does not fit in 64 bits",
+                    "give it smaller bounds in the schema");
+        }
+        return switch (column.type()) {
+            case TEXT -> value.asText();
+            case INTEGER -> value.longValue();
+            case FLOAT64 -> value.doubleValue();
+            case BOOL -> value.booleanValue();
+            default -> value;
+        };
+    }
+}

@@ -1,0 +1,306 @@
+package computer.autonet.service.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.base.Bytes;
+import computer.autonet.engine.batch.RowResult;
+import computer.autonet.engine.batch.RowSpool;
+import computer.autonet.ml.inference.MarketJson;
+import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.market.Pieces;
+import computer.autonet.port.training.ModelFiles;
+import computer.autonet.port.training.Quantization;
+import computer.autonet.service.serve.PredictionOutput;
+import computer.autonet.testkit.LocalModels;
+import computer.autonet.testkit.ScriptedLlama;
+import computer.autonet.testkit.TinyLlama;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A language model over a file. In JSON, single quotes stand for double quotes. */
+class TextTaskTest {
+    private static final PromptSettings CHAT =
+            new PromptSettings(true, Optional.empty(), PromptSettings.DEFAULTS.generation());
+    private static final PromptSettings YES_OR_NO = CHAT.withChoices(List.of("yes", "no"));
+
+    @TempDir
+    static Path folder;
+
+    private static Path tiny;
+    private static JobModel model;
+
+    private final List<String> notes = new ArrayList<>();
+
+    @BeforeAll
+    static void write() throws IOException {
+        tiny = TinyLlama.write(folder.resolve("tiny"));
+        model = JobModel.local(tiny, Quantization.NONE, 1, line -> {});
+    }
+
+    private static Path file(String name, String content) throws IOException {
+        return Files.writeString(folder.resolve(name), content.replace('\'', '"'));
+    }
+
+    private TextTask task(JobModel used, Path input, PromptSettings settings) {
+        var none = Optional.<String>empty();
+        return new TextTask(
+                used,
+                new FileRequest(
+                        new ModelFiles.InputFile(
+                                input, none, Optional.empty(), none, none, none, Optional.empty(), List.of()),
+                        new PredictionOutput(Optional.empty(), false, true, true),
+                        false,
+                        settings,
+                        Optional.empty()),
+                notes::add);
+    }
+
+    /** The rows, and then the errors. */
+    private static List<String> read(TextTask task) {
+        List<String> found = new ArrayList<>();
+        try (var rows = new RowSpool();
+                var lines = new InputLines()) {
+            task.read(rows, lines);
+            rows.forEach(
+                    row -> found.add(new String(row.input().toArray(), StandardCharsets.UTF_8).replace('"', '\'')));
+            lines.join(
+                    Stream.generate(() -> new RowResult(Bytes.EMPTY, Optional.empty()))
+                            .iterator(),
+                    (line, outputs) -> Optional.of(line.error())
+                            .filter(error -> !error.isEmpty())
+                            .ifPresent(found::add));
+        }
+        return found;
+    }
+
+    private List<String> prompts(String name, String content, PromptSettings settings) throws IOException {
+        return read(task(model, file(name, content), settings)).stream()
+                .map(row -> row.replaceFirst(".*?'seed':\\d+,", ""))
+                .toList();
+    }
+
+    private static JsonNode predict(Path input, Object... flags) throws IOException {
+        return LocalModels.predict(
+                Stream.concat(Stream.of(tiny, input), Stream.of(flags)).toArray());
+    }
+
+    @Test
+    void llama21WhatRelease05SoldKeepsItsRowsAndItsFunction() throws IOException {
+        String overlong = "x".repeat(300);
+        TextTask table = task(model, file("t.csv", "prompt\n' Hi '\n" + overlong + "\n"), PromptSettings.DEFAULTS);
+        TextTask lines =
+                task(model, file("t.jsonl", """
+                {'custom_id':'a','url':'/v1/completions','body':{'prompt':'Hi','logprobs':false,'max_completion_tokens':3,'stop':'x'}}
+                {'custom_id':'b','url':'/v1/chat/completions','body':{'n':2,'store':true,'messages':[{'role':'user','weight':1,'content':[{'text':'Hi'}]}]}}
+                """), new PromptSettings(true, Optional.of("S"), CHAT.generation()));
+
+        String usual = "{'max_tokens':128,'temperature':0.7,'top_p':0.9,'seed':";
+        String chat = ",'messages':[{'role':'system','content':'S'},{'role':'user','content':'Hi'}]}";
+        assertThat(read(table))
+                .startsWith(usual + "1,'prompt':' Hi '}", usual + "2,'prompt':'" + overlong + "'}")
+                .last()
+                .asString()
+                .startsWith("CONTEXT_EXCEEDED: the prompt has 300 tokens");
+        assertThat(read(lines))
+                .containsExactly(
+                        usual.replace("128", "3") + "1,'stop':['x'],'prompt':'Hi'}",
+                        usual + 3 + chat,
+                        usual + 4 + chat);
+        assertThat(List.of(table.answering(model), lines.answering(model))).containsOnly(model);
+        assertThat(notes).anyMatch(note -> note.endsWith("fields of messages: 'weight'"));
+    }
+
+    @Test
+    void llama21OnlyAMarketThatCanBeAnotherOneGetsExtendedRows() throws IOException {
+        Path input = file("t.jsonl", "{'custom_id':'a','body':{'prompt':'Hi','top_k':3}}");
+        TextTask free = task(model, input, CHAT);
+        TextTask named = task(model, input, CHAT);
+        named.keepFunction();
+
+        assertThat(read(free)).singleElement().asString().contains("'top_k':3");
+        assertThat(free.answering(model).function().orElseThrow().function().id())
+                .isNotEqualTo(model.function().orElseThrow().function().id());
+        assertThat(read(named))
+                .singleElement()
+                .asString()
+                .startsWith("INPUT_INVALID")
+                .contains("--model");
+        assertThat(named.answering(model)).isSameAs(model);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'messages':[{'role':'user','content':[{'type':'text','text':'a'},{'type':'text','text':'b'}]}]} | user:a\\nb
+            {'conversations':[{'from':'human','value':'a'},{'from':'gpt','value':'b'}],'system':'s'}         | system:s user:a
+            {'prompt':'a','input':'b','context':'c','system':'s','completion':'d'}                           | system:s user:a\\n\\nb\\n\\nc
+            {'instruction':'a','history':[['b','c']],'output':'d'}                                           | user:b assistant:c user:a
+            {'prompt':[{'role':'developer','content':'s'},{'role':'critic','content':7}],'chosen':'x'}       | system:s critic:7
+            {'prompt':1.50,'id':1}                                                                           | user:1.50
+            """)
+    void llama06ARecordGivesThePromptOfTraining(String record, String turns) throws IOException {
+        assertThat(prompts("t.jsonl", record, CHAT))
+                .singleElement()
+                .extracting(row -> row.replaceAll("^.*?role':'|'}]}$", "")
+                        .replace("','content':'", ":")
+                        .replace("'},{'role':'", " "))
+                .isEqualTo(turns);
+    }
+
+    @Test
+    void whatAModelWouldNotSeeIsNamedOrRefused() throws IOException {
+        assertThat(prompts("t.jsonl", """
+                        {'prompt':'a','system':'s','context':['c']}
+                        {'messages':[{'role':'user','content':[{'type':'image_url'}]}]}
+                        {'prompt':'%s'}
+                        {'messages':[{'role':'user','name':'n','content':'a'}]}
+                        """.formatted("x".repeat(1_100_000)), PromptSettings.DEFAULTS))
+                .satisfiesExactly(
+                        row -> assertThat(row).isEqualTo("'prompt':'a'}"),
+                        row -> assertThat(row).startsWith("'messages'"),
+                        error -> assertThat(error).contains("line 2: the content of a message is not text"),
+                        error -> assertThat(error).contains("line 3: the row has more than"));
+        assertThat(notes).anyMatch(note -> note.contains("does not see 'system', 'context', 'messages.name'"));
+        assertThat(prompts("t.json", "{'messages':[{'from':'a','text':'b'}]}", PromptSettings.DEFAULTS))
+                .containsExactly("'prompt':'b'}");
+        assertThat(prompts("t.csv", "messages.0.role,messages.0.content\nuser,a\n", CHAT))
+                .containsExactly("'messages':[{'role':'user','content':'a'}]}");
+    }
+
+    @Test
+    void aRecordsToolsAndCallsReachTheTemplateAsInABatchLine() throws IOException {
+        JobModel agent = JobModel.local(
+                ScriptedLlama.write(folder.resolve("agent"), List.of("Hm"), List.of()),
+                Quantization.NONE,
+                1,
+                line -> {});
+        String chat = """
+                {'tools':[{'type':'function','function':{'name':'f','parameters':{'type':'object','properties':{'b':{},'a':{'maximum':2}}}}}],\
+                'messages':[{'role':'user','content':'a'},\
+                {'role':'assistant','tool_calls':[{'id':'x','function':{'name':'f','arguments':'{}'}}]},\
+                {'role':'tool','tool_call_id':'x','content':'3'}]}""";
+
+        assertThat(read(task(agent, file("t.jsonl", chat), CHAT)))
+                .isEqualTo(read(task(agent, file("t.jsonl", "{'custom_id':'a','body':" + chat + "}"), CHAT)))
+                .singleElement()
+                .asString()
+                .contains("'tokens'", "'b':{},'a'");
+    }
+
+    @Test
+    void aTemplateNamesColumnsAndLeavesOtherBracesAndCellsAlone() throws IOException {
+        PromptSettings settings =
+                PromptSettings.DEFAULTS.withTemplate("{Order No} {{ text }} \\{text} {\"a\":{\"b\":1}} {}");
+
+        assertThat(prompts("t.csv", "order_no,text,id\n007,{id} $1,a\n,x,b\n,,c\n", settings))
+                .containsExactly(
+                        "'prompt':'007 {id} $1 {text} {\\'a\\':{\\'b\\':1}} {}'}",
+                        "'prompt':' x {text} {\\'a\\':{\\'b\\':1}} {}'}",
+                        "PROMPT_INVALID: the prompt is empty; give one");
+        assertThat(prompts("t.txt", "a\n", YES_OR_NO.withTemplate("{choices}: {text}"))
+                        .get(0))
+                .contains("'choices':['yes','no']", "'content':'yes, no: a'");
+    }
+
+    @Test
+    void choicesAndSchemasFillTypedColumnsAndCutAnswersAreCounted() throws IOException {
+        Path input = file("t.csv", "text,id\na,1\nb,2\n");
+        String schema = """
+                {'$defs':{'Kind':{'enum':['x','y']}},'required':['kind','n','finish','list'],'properties':{'kind':{'$ref':'#/$defs/Kind'},
+                 'n':{'type':'integer','minimum':7,'maximum':7},'finish':{'type':'boolean'},'list':{'type':'array','maxItems':0}}}""";
+        Path out = folder.resolve("out.csv");
+
+        predict(input, "--choices=no, not now", "--keep=text", "--out", out);
+        assertThat(Files.readString(out))
+                .matches(
+                        "input,line,choice,finish,prompt_tokens,completion_tokens,text\n(\\d,\\d,(no|not now),(stop|end),1,\\d,[ab]\n){2}");
+        predict(input, "--chat", "--schema", file("schema.json", "\ufeff" + schema), "--out", out);
+        assertThat(Files.readString(out))
+                .matches(
+                        "input,line,kind,n,answer_finish,list,finish,.*\n(\\d,\\d,[xy],7,(true|false),\\[],stop,.*\n){2}");
+        JsonNode report = predict(input, "--schema", schema.replace('\'', '"'), "--max-tokens=5", "--out", out);
+        assertThat(report.get("cutAnswers").asInt()).isEqualTo(2);
+        assertThat(Files.readAllLines(out).get(1)).isEqualTo("0,2,,,,,length,1,5");
+    }
+
+    @Test
+    void batch06AnAnswerOutsideTheChoicesIsMalformedWithoutAnyComputation() throws IOException {
+        TextTask task = task(model, file("t.txt", "a"), YES_OR_NO);
+
+        assertThat(Stream.of("yes|stop", "ye|length", "ye|stop", "maybe|end").map(answer -> {
+                    String[] parts = answer.split("\\|", -1);
+                    Bytes output = MarketJson.write(MarketJson.object()
+                            .put("text", parts[0])
+                            .put("finish", parts[1])
+                            .put("prompt_tokens", 1)
+                            .put("completion_tokens", 1));
+                    return task.format()
+                            .results(Pieces.answer(List.of(Pieces.Row.of(output))), 1)
+                            .isPresent();
+                }))
+                .containsExactly(true, true, false, false);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            --template={txet}                           | the template names 'txet'
+            --template=Hello                            | names no column
+            --template={text} --text=text               | exclude each other
+            --choices=yes                               | has only 'yes'
+            --choices=yes,,no                           | a choice is empty
+            --choices=a,b --stop=a                      | --stop could cut
+            --schema=missing.json                       | there is no file
+            --schema={"type":"string"}                  | no object with properties
+            --schema={"properties":{"a":{"not":{}}}}    | keyword 'not'
+            """)
+    void aWrongOptionIsNamed(String flags, String problem) {
+        assertThatThrownBy(() -> predict(file("t.csv", "text,id\na,1\n"), (Object[]) flags.split(" ")))
+                .hasMessageContaining(problem);
+    }
+
+    @Test
+    void aLineThatIsTooLongOrSpellsAMissingTokenFailsAlone() throws IOException {
+        Path gemma = TinyLlama.write(folder.resolve("gemma"));
+        JsonNode tokenizer = MarketJson.read(Bytes.of(Files.readAllBytes(gemma.resolve("tokenizer.json"))));
+        tokenizer
+                .withArrayProperty("added_tokens")
+                .add(tokenizer
+                        .at("/added_tokens/0")
+                        .<ObjectNode>deepCopy()
+                        .put("id", 258)
+                        .put("content", "<image>"));
+        Files.writeString(gemma.resolve("tokenizer.json"), tokenizer.toString());
+        Path out = folder.resolve("out.jsonl");
+        String line = "{'custom_id':'%s','url':'/completions','body':{'max_tokens':1,'prompt':'%s'}}\n";
+
+        LocalModels.predict(
+                gemma,
+                file(
+                        "t.jsonl",
+                        line.formatted("a", "x".repeat(9 << 20))
+                                + line.formatted("b", "<image>")
+                                + line.formatted("c", "Hi")),
+                "--keep-going",
+                "--out",
+                out);
+
+        assertThat(Files.readAllLines(out))
+                .map(text -> MarketJson.read(PieceRows.text(text)))
+                .map(json ->
+                        json.get("custom_id").asText() + json.at("/error/code").asText())
+                .containsExactly("aTOO_LARGE", "bPROMPT_INVALID", "c");
+    }
+}
