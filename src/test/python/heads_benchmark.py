@@ -100,6 +100,7 @@ def measure(
     source, ours, theirs = (folder / f"{n}.csv" for n in ("input", "ours", "theirs"))
     write_input(job, export(model, folder), rows, source)
     predict: list[str | Path] = [launcher, "predict", model, source, "--out", ours]
+    predict.append("--no-cache")
     peer: list[str | Path] = [sys.executable, PEER, folder / "model.onnx"]
     peer += [folder / "tokenizer.json", source, theirs, str(THREADS)]
     times = [timed(predict) + timed(peer) for _ in range(runs)]

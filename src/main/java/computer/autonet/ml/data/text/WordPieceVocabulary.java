@@ -47,7 +47,8 @@ public final class WordPieceVocabulary {
      * @param added the content of {@link #ADDED_TOKENS}
      */
     public static byte[] toTokenizer(String lines, JsonNode config, JsonNode added, String modelType) {
-        String type = config.path("tokenizer_class").asText("BertTokenizer");
+        String type =
+                config.path("tokenizer_class").asText(modelType.equals("mpnet") ? "MPNetTokenizer" : "BertTokenizer");
         if (!TOKENIZER_CLASS.matcher(type).matches()
                 || !config.path("do_basic_tokenize").asBoolean(true)) {
             throw new DataException(
@@ -56,7 +57,7 @@ public final class WordPieceVocabulary {
                             + " does not split texts as BERT does",
                     "save the tokenizer with a current transformers, or choose another model");
         }
-        return new WordPieceVocabulary(lines, config, modelType.equals("mpnet"))
+        return new WordPieceVocabulary(lines, config, type.startsWith("MPNet"))
                 .toJson(added)
                 .toString()
                 .getBytes(UTF_8);

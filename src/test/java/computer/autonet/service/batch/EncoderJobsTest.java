@@ -1,0 +1,288 @@
+package computer.autonet.service.batch;
+
+import static computer.autonet.support.JsonMappers.JSON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.ml.model.bert.SentenceEncoder;
+import computer.autonet.ml.model.bert.TinyHeads;
+import computer.autonet.ml.model.vision.TinyBackbone;
+import computer.autonet.testkit.LocalModels;
+import computer.autonet.testkit.Pictures;
+import computer.autonet.testkit.TinyCheckpoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** FUNC-07, BATCH-11: files through tiny pretrained encoders. HeadReferenceTest compares the numbers with transformers'. */
+class EncoderJobsTest {
+    private static final String MODULES = """
+            [{"path": "", "type": "sentence_transformers.models.Transformer"},
+             {"path": "1_Pooling", "type": "sentence_transformers.models.Pooling"}]
+            """;
+
+    @TempDir
+    Path folder;
+
+    private EncoderJob job(Path model) {
+        return new EncoderJob(model, folder);
+    }
+
+    private Path file(String name, String content) throws IOException {
+        return Files.writeString(folder.resolve(name), content);
+    }
+
+    private Path embedder(String settings) throws IOException {
+        Path model = LocalModels.tinyEncoder(folder.resolve("encoder"));
+        Files.writeString(model.resolve("modules.json"), MODULES);
+        Files.writeString(Files.createDirectories(model.resolve("1_Pooling")).resolve("config.json"), "{}");
+        Files.writeString(model.resolve("config_sentence_transformers.json"), settings);
+        return model;
+    }
+
+    private static float[] vector(JsonNode row) {
+        return JSON.convertValue(row.get("embedding"), float[].class);
+    }
+
+    private static double length(float[] vector) {
+        return Math.sqrt(IntStream.range(0, vector.length)
+                .mapToDouble(i -> vector[i] * vector[i])
+                .sum());
+    }
+
+    @Test
+    void aClassifierGivesItsLabelsAndWithEmbedItsVectors() throws IOException {
+        Path model = TinyHeads.classifier(folder.resolve("model"));
+        Path input = file("in.csv", "id,text\n7,good film\n8,bad\n");
+        LocalModels.predict(model, input, "--probabilities", "--keep=id", "--out", folder.resolve("out.csv"));
+        List<String> csv = Files.readAllLines(folder.resolve("out.csv"));
+
+        assertThat(csv.get(0))
+                .isEqualTo(
+                        "input,line,class,probability,probability_negative,probability_neutral,probability_positive,id");
+        JsonNode first = job(model).run(input).get(0);
+        assertThat(first.get("probability"))
+                .isEqualTo(first.get("probability_" + first.get("class").asText()));
+        assertThat(csv.get(1))
+                .startsWith("0,2," + first.get("class").asText() + "," + first.get("probability"))
+                .endsWith(",7");
+        assertThat(LocalModels.predict(model, input, "--embed").at("/predictions/1/embedding"))
+                .hasSize(16);
+    }
+
+    @Test
+    void aMultiLabelClassifierGivesEachLabelAboveOneHalf() throws IOException {
+        Path model = TinyHeads.classifier(folder.resolve("model"));
+        TinyCheckpoint.editConfig(model, "\"problem_type\": \"multi_label_classification\"");
+
+        assertThat(job(model).run(file("in.txt", "good\nbad film\nann in paris\n")))
+                .anyMatch(row -> !row.get("tags").isEmpty())
+                .allSatisfy(row -> assertThat(row.get("tags").valueStream().map(JsonNode::asText))
+                        .containsExactlyInAnyOrderElementsOf(Stream.of("negative", "neutral", "positive")
+                                .filter(label -> row.get("probability_" + label).asDouble() >= 0.5)
+                                .toList()));
+    }
+
+    @Test
+    void aRerankerScoresPairsAndWarnsWithoutAQuery() throws IOException {
+        EncoderJob job = job(TinyHeads.reranker(folder.resolve("model")));
+        List<JsonNode> rows = job.run(file("in.csv", "query,text\ngood,bad film\nbad,bad film\n"));
+        assertThat(rows.get(0).get("score")).isNotEqualTo(rows.get(1).get("score"));
+        assertThat(job.notes).isEmpty();
+
+        assertThat(job.run(file("in.csv", "id,passage,query\n1,bad film,good\n"))
+                        .get(0))
+                .isEqualTo(rows.get(0));
+        assertThat(job.run(file("in.csv", "a,b\nbad film,good\n"), EncoderSettings.DEFAULTS.withQuery("b"))
+                        .get(0))
+                .isEqualTo(rows.get(0));
+
+        assertThat(job.run(file("in.csv", "question,text\ngood,bad film\n")).get(0))
+                .isNotEqualTo(rows.get(0));
+        assertThat(job.notes).singleElement().asString().contains("warning: ", "scored alone", "--query");
+    }
+
+    @Test
+    void aClassifierReadsPairsOnlyOnRequestAndSaysSo() throws IOException {
+        EncoderJob job = job(TinyHeads.classifier(folder.resolve("model")));
+        Path input = file("in.csv", "query,text\ngood,bad film\n");
+        List<JsonNode> alone = job.run(input);
+        assertThat(job.notes).singleElement().asString().contains("'query' is not read");
+
+        assertThat(job.run(input, EncoderSettings.DEFAULTS.withQuery("query"))).isNotEqualTo(alone);
+        assertThat(job.notes).isEmpty();
+    }
+
+    @Test
+    void entitiesAreWholeWordsWithOffsetsInCodePoints() throws IOException {
+        // Each label begins an entity, so every word is one.
+        JsonNode entities = job(TinyHeads.tagger(folder.resolve("model")))
+                .run(file("in.jsonl", "{\"text\": \" 😀 \\ud800 Films,\\n badly PARIS\"}\n"))
+                .get(0)
+                .get("entities");
+
+        assertThat(entities)
+                .filteredOn(entity -> entity.get("start").asInt() != 3)
+                .map(entity -> entity.get("text").asText() + " " + entity.get("start") + "-" + entity.get("end"))
+                .containsExactly("😀 1-2", "Films 5-10", ", 10-11", "badly 13-18", "PARIS 19-24");
+        assertThat(entities)
+                .allMatch(entity -> entity.get("label").asText().matches("PER|LOC")
+                        && entity.get("score").asDouble() >= 0.5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Model", "SequenceClassification", "TokenClassification"})
+    void batch11CutEmptyAndUnreadableTextsAreCountedBeforeTheModelIsOpened(String task) throws IOException {
+        Path model = TinyHeads.write(folder.resolve("model"), task.replace("Model", "MaskedLM"), "a", "b");
+        EncoderJob job = job(model);
+        job.run(file("in.jsonl", """
+                {"id": 1, "text": "%s"}
+                {"id": 2, "text": "%s"}
+                {"id": 3, "text": null}
+                {"id": 4, "text": ["good", "bad"]}
+                {"id": 5, "text": "ቡና ውሃ good"}
+                {"id": 6, "text": "%s bad"}
+                """.formatted("good ".repeat(14), "good ".repeat(15), "good" + " ".repeat(5_000))));
+
+        assertThat(job.notesBeforeComputing)
+                .satisfiesExactly(
+                        cut -> assertThat(cut).contains("2 of 6 inputs (lines 2, 6)", "16 tokens"),
+                        empty -> assertThat(empty).contains("2 of 6 inputs (lines 3, 4)", "empty"),
+                        unknown -> assertThat(unknown).contains("1 of 6 inputs (line 5)", "unknown"));
+    }
+
+    @Test
+    void aPairOfTwoHugeTextsIsCutLikeOneOfLongTexts() throws IOException {
+        EncoderJob job = job(TinyHeads.reranker(folder.resolve("model")));
+        List<JsonNode> rows = job.run(file(
+                "in.csv",
+                Stream.of(20, 100_000)
+                        .map(words -> "good ".repeat(words) + "," + "bad ".repeat(words + 1))
+                        .collect(Collectors.joining("\n", "query,text\n", "\n"))));
+
+        assertThat(rows.get(0).get("score")).isEqualTo(rows.get(1).get("score"));
+        assertThat(job.notes).singleElement().asString().contains("2 of 2 inputs", "the pair is cut");
+    }
+
+    @Test
+    void aTokenBeyondTheVocabularyIsTheErrorOfItsRow() throws IOException {
+        Path model = TinyHeads.classifier(folder.resolve("model"));
+        Files.writeString(model.resolve("added_tokens.json"), "{\"<new>\": 14}");
+        Path input = file("in.txt", "good\n<new>\n");
+
+        assertThatThrownBy(() -> LocalModels.predict(model, input))
+                .hasMessageContainingAll("line 2", "vocabulary", "--keep-going");
+        assertThat(LocalModels.predict(model, input, "--keep-going")
+                        .get("failed")
+                        .asInt())
+                .isOne();
+        assertThat(LocalModels.predict(model, input, "--keep-going", "--embed")
+                        .get("failed")
+                        .asInt())
+                .isOne();
+    }
+
+    @Test
+    void kernel12PrefixDimensionsAndLengthCanBeChosen() throws IOException {
+        EncoderJob job = job(
+                embedder("{\"prompts\": {\"query\": \"bad \", \"document\": \"\"}, \"similarity_fn_name\": \"dot\"}"));
+        Path input = file("in.csv", "text\ngood\nbad good\n");
+        List<JsonNode> plain = job.run(input);
+        assertThat(job.notes)
+                .satisfiesExactly(
+                        prefixes -> assertThat(prefixes)
+                                .contains("\"bad \" for 'query'", "--prefix")
+                                .doesNotContain("document"),
+                        lengths -> assertThat(lengths).contains("warning: ", "dot product", "--no-normalize"));
+
+        EncoderSettings chosen = EncoderSettings.DEFAULTS.withPrefix("bad ");
+        float[] unit = vector(plain.get(1));
+        assertThat(vector(job.run(input, chosen).get(0))).isEqualTo(unit);
+
+        float[] raw = vector(job.run(input, chosen.withNormalize(false)).get(0));
+        assertThat(job.notes).isEmpty();
+        assertThat(length(raw)).isGreaterThan(1.5);
+        assertThat(vector(job.run(input, chosen.withNormalize(false).withDimensions(4))
+                        .get(0)))
+                .isEqualTo(Arrays.copyOf(raw, 4));
+        assertThat(SentenceEncoder.normalize(raw)).isEqualTo(unit);
+        assertThat(vector(job.run(input, chosen.withDimensions(4)).get(0)))
+                .isEqualTo(SentenceEncoder.normalize(Arrays.copyOf(unit, 4)));
+        assertThatThrownBy(() -> job.run(input, chosen.withDimensions(17)))
+                .hasMessageContainingAll("OPTIONS_INVALID", "16");
+    }
+
+    @Test
+    void kernel12TheDeclaredPromptAndDimensionsAreFollowedAndAChatTemplateIsRefused() throws IOException {
+        Path input = file("in.csv", "text\ngood\n");
+        EncoderJob job = job(embedder("{}"));
+        List<JsonNode> plain = job.run(input);
+        List<JsonNode> chosen =
+                job.run(input, EncoderSettings.DEFAULTS.withPrefix("bad ").withDimensions(8));
+
+        Path model = embedder("{\"prompts\": {\"q\": \"bad \"}, \"default_prompt_name\": \"q\", \"truncate_dim\": 8}");
+        assertThat(job.run(input)).isEqualTo(chosen);
+        assertThat(String.join("\n", job.notes)).contains("default prefix \"bad \"", "truncate_dim of 8");
+        assertThat(job.run(input, EncoderSettings.DEFAULTS.withPrefix("").withDimensions(16)))
+                .isEqualTo(plain);
+
+        Files.writeString(
+                model.resolve("sentence_bert_config.json"), "{\"modality_config\": {\"text\": {}, \"message\": {}}}");
+        assertThatThrownBy(() -> job.run(input)).hasMessageContaining("modality_config");
+    }
+
+    @Test
+    void aSettingThatWouldHaveNoEffectIsRefused() throws IOException {
+        Path input = file("in.csv", "query,text\ngood,bad\n");
+        EncoderJob classifier = job(TinyHeads.classifier(folder.resolve("classifier")));
+        EncoderSettings none = EncoderSettings.DEFAULTS;
+
+        for (EncoderSettings settings :
+                List.of(none.withPrefix("a"), none.withDimensions(2), none.withNormalize(false))) {
+            assertThatThrownBy(() -> classifier.run(input, settings))
+                    .hasMessageContainingAll("OPTIONS_INVALID", "add --embed");
+        }
+        for (Path model : List.of(embedder("{}"), TinyHeads.tagger(folder.resolve("tagger")))) {
+            assertThatThrownBy(() -> job(model).run(input, none.withQuery("query")))
+                    .hasMessageContaining("--query needs");
+        }
+        assertThatThrownBy(() -> none.withDimensions(0)).hasMessageStartingWith("OPTIONS_INVALID");
+    }
+
+    @Test
+    void anImageModelClassifiesAndWithoutAHeadGivesFeatures() throws IOException {
+        Path photos = Files.createDirectories(folder.resolve("photos"));
+        Files.write(photos.resolve("blue.png"), Pictures.plain("png", Pictures.BLUE));
+        Files.write(photos.resolve("red.png"), Pictures.plain("png", Pictures.RED));
+        Path vit = TinyBackbone.classifier(folder.resolve("vit"));
+
+        JsonNode report = LocalModels.predict(vit, photos);
+        assertThat(report.get("labels")).map(JsonNode::asText).containsExactly("cat", "crane", "crane (2)");
+        assertThat(report.at("/predictions/1/file").asText()).endsWith("red.png");
+        assertThat(report.at("/predictions/0/probabilities"))
+                .hasSize(3)
+                .isNotEqualTo(report.at("/predictions/1/probabilities"));
+        assertThat(LocalModels.predict(vit, photos, "--embed").at("/predictions/0/embedding"))
+                .hasSize(16);
+
+        Path dino = TinyBackbone.write(folder.resolve("dino"));
+        JsonNode features = LocalModels.predict(dino, photos).get("predictions");
+        TinyCheckpoint.editConfig(dino, "\"architectures\": [\"Dinov2ForImageClassification\"]");
+        assertThat(LocalModels.predict(dino, photos).get("predictions"))
+                .isEqualTo(features)
+                .hasSize(2);
+        EncoderJob job = job(dino);
+        job.run(photos);
+        assertThat(job.notes).singleElement().asString().contains("warning: ", "Dinov2ForImageClassification");
+    }
+}
