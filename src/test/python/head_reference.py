@@ -27,7 +27,7 @@ TINY_TEXT: Json = {
     "intermediate_size": 40,
     "hidden_dim": 40,
     "max_position_embeddings": 66,
-    "pad_token_id": 0,
+    "pad_token_id": 1,
 }
 TINY_RESNET: Json = {"embedding_size": 8, "hidden_sizes": [8, 16], "depths": [1, 1]}
 

@@ -14,9 +14,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,10 +56,11 @@ class HeadReferenceTest {
 
     private Job tiny(String type, String task, String config, List<?> inputs) throws IOException {
         Path model = Files.createTempDirectory(folder, type + task);
-        Files.write(
-                model.resolve("vocab.txt"),
-                Stream.concat(TinyHeads.VOCABULARY.stream(), Stream.of("[MASK]"))
-                        .toList());
+        List<String> vocabulary = new ArrayList<>(TinyHeads.VOCABULARY);
+        vocabulary.add("[MASK]");
+        // MPNet takes the id 1 for padding, whatever its config says.
+        Collections.swap(vocabulary, 0, 1);
+        Files.write(model.resolve("vocab.txt"), vocabulary);
         return new Job(model.toString(), inputs, List.of(type, task, config));
     }
 
