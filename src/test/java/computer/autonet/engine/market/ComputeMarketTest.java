@@ -31,12 +31,16 @@ import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.ml.grammar.ContentFormat;
+import computer.autonet.ml.grammar.ReplyGrammar;
 import computer.autonet.ml.inference.BaseFunctions;
+import computer.autonet.ml.inference.GenerationJson;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.inference.MarketModelLoader;
 import computer.autonet.ml.model.bert.TinyHeads;
 import computer.autonet.ml.tensor.CpuFeatures;
 import computer.autonet.port.Evaluators;
+import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.market.FunctionRuntime;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
@@ -84,6 +88,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Markets for a Lua function, a quantized model and the resolution of logs, with real providers and jurors on virtual time. */
 @org.junit.jupiter.api.Tag("faults")
@@ -299,6 +304,48 @@ class ComputeMarketTest {
         assertThat(stake.covers(STAKE)).isEqualTo(!convicted);
         assertThat(((TrialState.Opened) network.state(trials.get(0))).ruling())
                 .isEqualTo((convicted ? ChallengeOutcome.FALSE : ChallengeOutcome.STANDS).ruling());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void llama21AProviderIsSlashedOnlyIfItGivesTheOtherChoice(boolean lies, @TempDir Path folder) throws IOException {
+        enlistJurors();
+        LocalFunction base = BaseFunctions.of(TinyLlama.write(folder).toString(), note -> {});
+        ModelManifest manifest = GenerationJson.extended(((MarketFunction.Model) base.function()).manifest());
+        MarketClient market = market(new LocalFunction(new MarketFunction.Model(manifest), base.blobs()));
+        MarketModel.Loader honest =
+                (sold, parameters, blobs) -> MarketModelLoader.open((ModelManifest) sold, parameters, blobs, 1);
+        loader = !lies
+                ? honest
+                : (sold, parameters, blobs) -> (request, units, cancelled) -> {
+                    try (MarketModel model = honest.load(sold, parameters, blobs)) {
+                        MarketModel.Output right = model.answer(request, units, cancelled);
+                        var answer = (ObjectNode) MarketJson.read(Pieces.results(right.bytes(), 1)
+                                .orElseThrow()
+                                .get(0)
+                                .bytes());
+                        answer.put("text", answer.get("text").asText().equals("up") ? "no" : "up");
+                        return new MarketModel.Output(
+                                Pieces.answer(List.of(Pieces.Row.of(MarketJson.write(answer)))), right.units());
+                    }
+                };
+        serve(market, CHEAP, "0.001");
+        ContentFormat choices = ContentFormat.choices(
+                        MarketJson.object().arrayNode().add("up").add("no"))
+                .orElseThrow();
+        Bytes piece = Pieces.request(List.of(MarketJson.write(GenerationJson.generation(
+                GenerationJson.text("Hi"),
+                GenerationSettings.greedy(4),
+                false,
+                Optional.of(ReplyGrammar.of(choices))))));
+        PaidAnswer answer = MarketBuyer.open(market, BUYER, Amount.ofTokens(1)).ask(piece.toArray(), UNITS);
+        assertThat(Pieces.results(answer.output(), 1).orElseThrow().get(0).text())
+                .containsPattern("\"text\":\"(up|no)\"");
+
+        loader = honest;
+        assertThat(stakeAfterTrial(market, answer.request()).equals(STAKE)).isNotEqualTo(lies);
+        assertThat(((TrialState.Opened) network.state(trials.get(0))).ruling())
+                .isEqualTo((lies ? ChallengeOutcome.FALSE : ChallengeOutcome.STANDS).ruling());
     }
 
     private void enlistJurors() {
