@@ -7,7 +7,6 @@ import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.UnaryOperator;
 
 /** The layers of BERT (Devlin et al., 2019). */
 record BertEncoder(EncoderWeights weights) implements TextBackbone.Layers {
@@ -19,21 +18,21 @@ record BertEncoder(EncoderWeights weights) implements TextBackbone.Layers {
     @Override
     public <T> T states(Ops<T> ops, Function<String, T> adapters, PackedSequences batch) {
         float[] type = weights.frozen().get(EncoderShape.TOKEN_TYPE).values();
-        return states(ops, adapters, batch, token -> type, UnaryOperator.identity());
+        return states(ops, adapters, batch, token -> type, false);
     }
 
     /**
-     * The states of some tokens.
+     * The states of all tokens, or of the first of each sequence.
      *
      * @param types the type embedding of each token in the batch
-     * @param wanted selects rows after the last attention, from where no token affects another
+     * @param firstOnly spares the last layer the work for other tokens, except for their keys and values
      */
     <T> T states(
             Ops<T> ops,
             Function<String, T> adapters,
             PackedSequences batch,
             IntFunction<float[]> types,
-            UnaryOperator<T> wanted) {
+            boolean firstOnly) {
         EncoderShape shape = weights.shape();
         T x = normalize(ops, "embeddings", ops.constant(embed(batch, types)));
         FloatMatrix bias = shape.relativePositions()
@@ -41,18 +40,35 @@ record BertEncoder(EncoderWeights weights) implements TextBackbone.Layers {
                 : null;
         for (int i = 0; i < shape.layers(); i++) {
             String layer = EncoderShape.layer(i);
-            T queries = weights.adapted(ops, adapters, layer + EncoderWeights.QUERY, x);
+            boolean narrows = firstOnly && i == shape.layers() - 1;
+            T wanted = narrows ? Pooling.CLS.apply(ops, x, batch.lengths()) : x;
+            T queries = weights.adapted(ops, adapters, layer + EncoderWeights.QUERY, wanted);
             T keys = weights.linear(ops, layer + EncoderWeights.KEY, x);
             T values = weights.adapted(ops, adapters, layer + EncoderWeights.VALUE, x);
-            T mixed = ops.attention(queries, keys, values, shape.heads(), batch.lengths(), bias);
-            if (i == shape.layers() - 1) {
-                mixed = wanted.apply(mixed);
-                x = wanted.apply(x);
-            }
-            x = residual(ops, layer + "attention.output", mixed, x);
+            T mixed = ops.attention(
+                    narrows ? ops.selectRows(queries, firstRows(batch)) : queries,
+                    keys,
+                    values,
+                    shape.heads(),
+                    batch.lengths(),
+                    bias);
+            x = residual(
+                    ops,
+                    layer + "attention.output",
+                    narrows ? Pooling.CLS.apply(ops, mixed, batch.lengths()) : mixed,
+                    wanted);
             x = residual(ops, layer + "output", ops.gelu(weights.linear(ops, layer + "intermediate.dense", x)), x);
         }
         return x;
+    }
+
+    /** The number of its sequence for each first token, and -1, which selects zeros, for the others. */
+    private static int[] firstRows(PackedSequences batch) {
+        int[] rows = new int[batch.positions().length];
+        for (int token = 0, sequence = 0; token < rows.length; token++) {
+            rows[token] = batch.positions()[token] == 0 ? sequence++ : -1;
+        }
+        return rows;
     }
 
     private FloatMatrix embed(PackedSequences batch, IntFunction<float[]> types) {

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** A text encoder with its pretrained head (FUNC-07). A result does not depend on the rest of its batch. One thread calls it at a time. */
@@ -117,17 +116,11 @@ public final class TextHeadModel {
     private <T> float[] logits(Ops<T> ops, List<TokenRows.Input> inputs) {
         PackedSequences batch =
                 PackedSequences.of(inputs.stream().map(TokenRows.Input::ids).toList());
-        UnaryOperator<T> pool = states ->
-                pooling.map(each -> each.apply(ops, states, batch.lengths())).orElse(states);
-        T pooled;
-        if (!(encoder instanceof BertEncoder bert)) {
-            pooled = pool.apply(encoder.states(ops, SentenceEncoder.noAdapters(), batch));
-        } else if (pooling.equals(Optional.of(Pooling.CLS))) {
-            pooled = bert.states(ops, SentenceEncoder.noAdapters(), batch, types(inputs), pool);
-        } else {
-            pooled = pool.apply(
-                    bert.states(ops, SentenceEncoder.noAdapters(), batch, types(inputs), UnaryOperator.identity()));
-        }
+        boolean firstOnly = encoder instanceof BertEncoder && pooling.equals(Optional.of(Pooling.CLS));
+        T states = encoder instanceof BertEncoder bert
+                ? bert.states(ops, SentenceEncoder.noAdapters(), batch, types(inputs), firstOnly)
+                : encoder.states(ops, SentenceEncoder.noAdapters(), batch);
+        T pooled = firstOnly || pooling.isEmpty() ? states : pooling.get().apply(ops, states, batch.lengths());
         return ops.values(head.apply(ops, frozen, shape, pooled));
     }
 
