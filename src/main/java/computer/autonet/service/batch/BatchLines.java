@@ -127,6 +127,10 @@ final class BatchLines {
     /** Adds any input of a file. An error ends the job unless it keeps going. */
     static void add(
             FileRequest request, long number, Map<String, String> kept, Rows read, RowSpool rows, InputLines lines) {
+        // A fault of the model, such as a missing chat template, is not one of the row.
+        if (read.error.filter(error -> error.code().startsWith("MODEL_")).isPresent()) {
+            throw read.error.get();
+        }
         if (read.error.isPresent() && !request.keepGoing()) {
             throw FileInference.badRow(request, "line " + number, read.error.get());
         }

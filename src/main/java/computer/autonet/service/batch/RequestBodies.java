@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Makes the bodies that the server's endpoints get for the inputs of a file. */
 final class RequestBodies {
@@ -76,6 +77,16 @@ final class RequestBodies {
         }
     }
 
+    /** Whether a body's prompt or last message is blank. */
+    static boolean asksNothing(JsonNode body) {
+        JsonNode messages = body.path(MESSAGES);
+        return Stream.of(
+                        body.path("prompt"),
+                        body.path("input"),
+                        messages.path(messages.size() - 1).path(CONTENT))
+                .anyMatch(text -> text.isTextual() && text.asText().isBlank());
+    }
+
     private static boolean beginsWithSystem(JsonNode messages) {
         return messages.path(0).path("role").asText().matches("system|developer");
     }
@@ -87,8 +98,8 @@ final class RequestBodies {
         }
     }
 
-    /** A record's chat with its calls, and with its tools if the model {@code showsTools}. */
-    static ObjectNode ofToolChat(CorpusChat chat, Optional<String> system, boolean showsTools) {
+    /** A record's chat with its calls, and with its tools if it {@code offersTools}. */
+    static ObjectNode ofToolChat(CorpusChat chat, Optional<String> system, boolean offersTools) {
         ArrayNode messages = chat.messages(chat.size());
         for (JsonNode message : messages) {
             for (JsonNode call : message.path("tool_calls")) {
@@ -98,7 +109,7 @@ final class RequestBodies {
         }
         addSystem(messages, system);
         ObjectNode body = MarketJson.object().set(MESSAGES, messages);
-        return showsTools ? body.set("tools", chat.tools()) : body;
+        return offersTools ? body.set("tools", chat.tools()) : body;
     }
 
     /** Adds the choices or the schema. A choice is the next word of a plain prompt, so it gets a space unless the prompt has one. */

@@ -165,7 +165,11 @@ final class TextTask implements FileTask {
                     dropped.add(field);
                 }
             });
-            return accept(completions.plan(line.url(), body, usual, line.index()));
+            BatchLines.Rows read = accept(completions.plan(line.url(), body, usual, line.index()));
+            if (read.error().isEmpty() && RequestBodies.asksNothing(body)) {
+                countBlank(line.line());
+            }
+            return read;
         });
         if (!dropped.isEmpty()) {
             file.note("the model does not see these fields of messages: " + Cells.list(dropped));
@@ -216,16 +220,18 @@ final class TextTask implements FileTask {
         GenerationSettings usual = settings.generation();
         List<ChatTurn> turns = turns(prompt);
         Optional<CorpusChat> toolChat = prompt.chat().filter(CorpusChat::usesTools);
-        if (toolChat.isEmpty()
-                && settings.choices().isEmpty()
-                && settings.schema().isEmpty()) {
+        boolean free = settings.choices().isEmpty() && settings.schema().isEmpty();
+        if (toolChat.isEmpty() && free) {
             return completions.plan(prompt.text(), turns, usual.withSeed(usual.seed() + index));
         }
-        if (toolChat.isPresent() && !completions.showsTools()) {
-            file.warn("the model's chat template has no tools, so the model does not see them");
+        // A model that is offered tools may answer with a call, which is none of the choices and no instance of the
+        // schema.
+        boolean offersTools = free && completions.showsTools();
+        if (toolChat.isPresent() && !offersTools) {
+            file.warn("the model does not see the records' tools, because "
+                    + (free ? "its chat template has none" : "it must answer within --choices or --schema"));
         }
-        ObjectNode body = toolChat.map(
-                        chat -> RequestBodies.ofToolChat(chat, settings.system(), completions.showsTools()))
+        ObjectNode body = toolChat.map(chat -> RequestBodies.ofToolChat(chat, settings.system(), offersTools))
                 .orElseGet(() -> turns.isEmpty() ? GenerationJson.text(prompt.text()) : GenerationJson.chat(turns));
         return completions.plan(
                 turns.isEmpty() ? BatchCompletions.COMPLETIONS : BatchCompletions.CHAT,
@@ -260,8 +266,7 @@ final class TextTask implements FileTask {
                         ? prompt.text()
                         : turns.get(turns.size() - 1).content())
                 .isBlank()) {
-            counts.add(
-                    InputCounts.Kind.EMPTY, origin, "the prompt or its last message is blank", "it is sent as it is");
+            countBlank(row.line());
         }
         if (!first) {
             return;
@@ -280,6 +285,14 @@ final class TextTask implements FileTask {
                 && completions.isKnownChatModel()) {
             file.note("the prompts are continued as plain text; this model follows instructions better with --chat");
         }
+    }
+
+    private void countBlank(long line) {
+        counts.add(
+                InputCounts.Kind.EMPTY,
+                Long.toString(line),
+                "the prompt or its last message is blank",
+                "it is sent as it is");
     }
 
     @Override

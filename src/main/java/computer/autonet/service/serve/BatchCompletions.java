@@ -108,7 +108,7 @@ public final class BatchCompletions implements AutoCloseable {
         return new Plan(rows, orders.stream().anyMatch(order -> GenerationJson.isExtended(order.request())), error);
     }
 
-    private static BatchRow row(BatchLineModel.Order order, boolean failing) {
+    private BatchRow row(BatchLineModel.Order order, boolean failing) {
         ObjectNode request = order.request();
         Bytes input = MarketJson.write(request);
         int reply = Math.min(order.replyTokens(), ExampleSchema.MAX_TOKENS);
@@ -118,7 +118,7 @@ public final class BatchCompletions implements AutoCloseable {
                 ? BYTES_PER_LISTED_TOKEN * (1 + request.get("logprobs").asInt())
                 : BYTES_PER_TOKEN;
         return failing && order.promptTokens().isEmpty()
-                ? new BatchRow(input, 1, 0, Bytes.EMPTY)
+                ? new BatchRow(input, job.tokenizer().orElseThrow().contextLength(), 0, Bytes.EMPTY)
                 : new BatchRow(input, prompt + reply, perToken * (reply == 0 ? prompt : reply), Bytes.EMPTY);
     }
 

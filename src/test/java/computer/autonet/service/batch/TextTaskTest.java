@@ -198,6 +198,24 @@ class TextTaskTest {
                 .singleElement()
                 .asString()
                 .contains("'tokens'", "'b':{},'a'");
+        assertThat(read(task(agent, file("t.jsonl", chat), YES_OR_NO)).get(0))
+                .contains("'choices'")
+                .doesNotContain("'calls'");
+    }
+
+    @Test
+    void aModelWithoutATemplateEndsTheJobAndBlankPromptsAreCounted() throws IOException {
+        Path base = TinyLlama.write(folder.resolve("base"));
+        Files.writeString(base.resolve("tokenizer_config.json"), "{}");
+        Path input = file("t.jsonl", "{'custom_id':'a','body':{'messages':[{'role':'user','content':' '}]}}");
+        Path out = folder.resolve("out.jsonl");
+
+        assertThatThrownBy(() -> LocalModels.predict(base, input, "--keep-going", "--out", out))
+                .hasMessageStartingWith("MODEL_UNSUPPORTED");
+        assertThat(predict(input, "--max-tokens=1", "--out", out)
+                        .get("emptyInputs")
+                        .asInt())
+                .isEqualTo(1);
     }
 
     @Test
