@@ -7,6 +7,8 @@ import computer.autonet.support.OperatingSystem;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.URLDecoder;
 import java.nio.charset.Charset;
@@ -57,6 +59,21 @@ final class LauncherContract {
 
     private static PrintStream utf8(FileDescriptor stream) {
         return new PrintStream(new BufferedOutputStream(new FileOutputStream(stream)), true, UTF_8);
+    }
+
+    /** A node of {@code network start} gets a pipe as its input, which closes however that command ends. Its journal is on disk. */
+    static void endWithSupervisor() {
+        if (!Boolean.getBoolean("autonet.supervised")) {
+            return;
+        }
+        DaemonThreads.start("autonet-supervisor", () -> {
+            try {
+                System.in.transferTo(OutputStream.nullOutputStream());
+            } catch (IOException broken) {
+                // A broken pipe means the same as its end.
+            }
+            Runtime.getRuntime().halt(TERMINATED);
+        });
     }
 
     /** Windows has neither exec nor SIGTERM. There the launcher stays the parent, and its death asks the program to stop. */

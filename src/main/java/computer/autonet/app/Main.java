@@ -65,8 +65,14 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "autonet",
         mixinStandardHelpOptions = true,
-        description =
-                "A network whose parties need not trust one another to train, check, pay for and serve AI models.")
+        description = {
+            "Train AI models that anyone can check, alone or among parties that do not trust each other.",
+            "",
+            "Start with: autonet train examples/penguins.csv --label species --model auto --out model",
+            "            autonet verify model --data examples/penguins.csv",
+            "            autonet predict model examples/penguins.csv",
+            "For a practice network on this machine: autonet network start"
+        })
 public final class Main implements Runnable {
     private static final Set<String> VERSION = Set.of("-V", "--version");
     private static final Set<String> HELP = Set.of("-h", "--help");
@@ -90,6 +96,7 @@ public final class Main implements Runnable {
         int status = OUR_FAULT;
         try {
             LauncherContract.endWithLauncher();
+            LauncherContract.endWithSupervisor();
             NameCache.shorten();
             ProxyWarnings.sendTo(line -> System.err.println(line));
             status = arguments.length > 1 && arguments[0].equals(PipeServer.FLAG)

@@ -30,6 +30,9 @@ public final class ProfilePins {
     public static final String NETWORK = "network";
     public static final String PROOFS = "proofs";
 
+    /** The folder of the practice network for which {@code network start} saved the profile. */
+    public static final String PRACTICE = "practice";
+
     static final String FILE = "pins.json";
 
     /** Present if the network's id came from an invitation or from its creation, and not from a gateway. */

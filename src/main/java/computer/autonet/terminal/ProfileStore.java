@@ -84,7 +84,13 @@ public record ProfileStore(Path root) {
         }
     }
 
+    /** The profile of a running practice network, or else the user's own choice. */
     public Optional<String> current() throws IOException {
+        Optional<String> temporary = TemporarySelection.read(root).flatMap(TemporarySelection::profile);
+        return temporary.isPresent() ? temporary : lasting();
+    }
+
+    private Optional<String> lasting() throws IOException {
         Path file = root.resolve(CURRENT);
         return Files.exists(file)
                 ? Optional.of(TextFile.read(file, MAX_BYTES, "a profile's name").strip())
@@ -206,14 +212,30 @@ public record ProfileStore(Path root) {
                 .ifPresent(path -> json.put(field, path.toString()));
     }
 
-    /** Makes this profile the current one; {@link #NONE} leaves no current one. */
+    /** Makes this profile the current one; {@link #NONE} leaves none. One of a running practice network stays so only while that runs. */
     public void use(String name) throws IOException {
-        if (name.equals(NONE)) {
-            Files.deleteIfExists(root.resolve(CURRENT));
-            return;
+        Optional<String> chosen = Optional.of(name).filter(any -> !name.equals(NONE));
+        chosen.ifPresent(this::require);
+        Optional<TemporarySelection> running = TemporarySelection.read(root);
+        if (running.isPresent()) {
+            Optional<String> network = Optional.of(running.get().network());
+            Optional<String> temporary = chosen.filter(
+                    any -> ProfilePins.of(this, name).get(ProfilePins.NETWORK).equals(network));
+            running.get().of(temporary).write(root);
+            if (temporary.isPresent()) {
+                return;
+            }
         }
-        require(name);
-        WholeFile.replacePrivate(root.resolve(CURRENT), UTF_8.encode(name + "\n"));
+        if (chosen.isEmpty()) {
+            Files.deleteIfExists(root.resolve(CURRENT));
+        } else {
+            WholeFile.replacePrivate(root.resolve(CURRENT), UTF_8.encode(name + "\n"));
+        }
+    }
+
+    /** Makes this profile of that network the current one for as long as the caller owns {@code lock}, an {@link OwnedFile}. */
+    public void useWhileOwned(String name, Hash network, Path lock) throws IOException {
+        new TemporarySelection(lock.toAbsolutePath(), network.toHex(), Optional.of(name)).write(root);
     }
 
     /** Deletes all of a profile's pins. */
@@ -229,8 +251,12 @@ public record ProfileStore(Path root) {
      */
     public Optional<Path> delete(String name) throws IOException {
         require(name);
-        if (current().equals(Optional.of(name))) {
-            use(NONE);
+        Optional<TemporarySelection> running = TemporarySelection.read(root);
+        if (running.isPresent() && running.get().profile().equals(Optional.of(name))) {
+            running.get().of(Optional.empty()).write(root);
+        }
+        if (lasting().equals(Optional.of(name))) {
+            Files.delete(root.resolve(CURRENT));
         }
         Path folder = folder(name);
         Files.delete(folder.resolve(SETTINGS));

@@ -3,6 +3,7 @@ package computer.autonet.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.testkit.Forked;
+import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ class GuideTerminal implements AutoCloseable {
     final Path home;
 
     private final List<String> jvmFlags;
-    private final List<String> environment = new ArrayList<>(List.of("env"));
+    private final List<String> environment = new ArrayList<>(List.of("env", "--default-signal=INT"));
     private final List<Forked> started = new ArrayList<>();
     private final List<Forked> services = new ArrayList<>();
 
@@ -38,7 +39,7 @@ class GuideTerminal implements AutoCloseable {
         environment.addAll(variables);
     }
 
-    /** Runs each line, and returns what the commands printed. A node or worker keeps running. */
+    /** Runs each line, and returns what the commands printed. A network, node or worker keeps running. */
     final String type(String block) throws Exception {
         var printed = new StringBuilder();
         for (String line : block.lines().toList()) {
@@ -48,6 +49,11 @@ class GuideTerminal implements AutoCloseable {
     }
 
     String run(String line) throws Exception {
+        if (line.matches(PROGRAM + "network start\\b.*")) {
+            services.add(start(line.contains("--port") ? line : line + " --port 0"));
+            service().await("ready", 2 * SECONDS);
+            return service().text();
+        }
         if (line.matches(PROGRAM + "(node|worker) .*")) {
             services.add(start(line));
             // A worker is idle only after it has announced itself, which train checks.
@@ -59,6 +65,10 @@ class GuideTerminal implements AutoCloseable {
         }
         if (line.startsWith("export ")) {
             environment.add(line.substring("export ".length()));
+            return "";
+        }
+        if (line.startsWith("unset ")) {
+            environment.removeIf(variable -> variable.startsWith(line.substring("unset ".length()) + "="));
             return "";
         }
         assertThat(line).as("a command that a test may give to the shell").matches("(awk|mkdir|printf) .*");
@@ -79,7 +89,7 @@ class GuideTerminal implements AutoCloseable {
         return command;
     }
 
-    /** The running node or worker that was started last. */
+    /** The running network, node or worker that was started last. */
     final Forked service() {
         return services.get(services.size() - 1);
     }
@@ -97,10 +107,38 @@ class GuideTerminal implements AutoCloseable {
         return command.text();
     }
 
+    static List<ProcessHandle> children(Forked command) {
+        return ProcessHandle.of(command.pid()).stream()
+                .flatMap(ProcessHandle::children)
+                .toList();
+    }
+
+    /** An orphan that nobody reaps counts as alive, but has no command line. */
+    static boolean isRunning(ProcessHandle process) {
+        return process.info().commandLine().isPresent();
+    }
+
+    static void awaitEnd(List<ProcessHandle> processes) {
+        Patience.await(
+                "the end of " + processes, SECONDS, () -> processes.stream().noneMatch(GuideTerminal::isRunning));
+    }
+
+    /** Copies the examples, which the commands of the README and the guides name. */
+    final void copyExamples() throws IOException {
+        Path examples = Files.createDirectories(home.resolve("examples"));
+        for (String name : List.of("penguins.csv", "questions.txt")) {
+            Files.copy(Path.of("examples", name), examples.resolve(name));
+        }
+    }
+
     @Override
     public final void close() throws InterruptedException {
         for (Forked process : started) {
+            // A network's processes would end by themselves, but only after the test has begun to delete their folder.
+            List<ProcessHandle> children = process.isAlive() ? children(process) : List.of();
+            children.forEach(ProcessHandle::destroyForcibly);
             process.close();
+            awaitEnd(children);
         }
     }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ public final class CassandraServer implements AutoCloseable {
     public static final String DATACENTER = "datacenter1";
 
     private static final String LAUNCHER = "autonet-cassandra.jar";
+    private static final String PID = "node.pid";
     private static final String MAIN = "computer.autonet.cassandra.CassandraNode";
     /** Four to six seconds on an idle machine of two cores; a busy one gets a multiple of that. */
     private static final Duration START = Duration.ofMinutes(3);
@@ -162,7 +164,12 @@ public final class CassandraServer implements AutoCloseable {
             throws IOException, InterruptedException {
         Path own = Files.createDirectories(directory).toAbsolutePath();
         var server = new CassandraServer(library.toAbsolutePath(), own, port, List.copyOf(nodePorts));
-        server.awaitAnswer();
+        try {
+            server.awaitAnswer();
+        } catch (InterruptedException e) {
+            server.kill();
+            throw e;
+        }
         return server;
     }
 
@@ -218,11 +225,36 @@ public final class CassandraServer implements AutoCloseable {
     }
 
     private Process launch() throws IOException {
+        awaitPredecessor();
         requireFree(port);
-        return new ProcessBuilder(command(library, directory, port, nodePorts))
+        // A terminal sends Ctrl-C to every process of a command, and the database must outlast the nodes that stop with
+        // it.
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "trap '' INT HUP; exec \"$@\"", "sh"));
+        command.addAll(command(library, directory, port, nodePorts));
+        Process started = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
                 .start();
+        Files.writeString(directory.resolve(PID), Long.toString(started.pid()));
+        return started;
+    }
+
+    /** A node whose parent was killed takes some seconds to flush and end, and Cassandra does not lock its folder. */
+    private void awaitPredecessor() throws IOException {
+        Path file = directory.resolve(PID);
+        String pid = Files.exists(file) ? Files.readString(file) : "";
+        Optional<ProcessHandle> earlier = Optional.of(pid)
+                .filter(text -> text.matches("\\d{1,18}"))
+                .flatMap(text -> ProcessHandle.of(Long.parseLong(text)));
+        long deadline = System.nanoTime() + STOP.toNanos();
+        while (earlier.flatMap(other -> other.info().commandLine())
+                .filter(line -> line.contains(MAIN + " " + directory + " "))
+                .isPresent()) {
+            if (System.nanoTime() > deadline || Thread.currentThread().isInterrupted()) {
+                throw new IOException("the Cassandra of process " + pid + " still uses " + directory);
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+        }
     }
 
     /** What starts a node, for {@link #start(Path, Path, int, List)} and for those who want other settings. */

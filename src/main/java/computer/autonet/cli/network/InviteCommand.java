@@ -192,7 +192,7 @@ public final class InviteCommand implements Callable<Integer> {
                 throw e;
             }
             remember(invitation);
-            warnOfAccess(invitation);
+            warnOfAccess(invitation, session.pins().get(ProfilePins.PRACTICE).isPresent());
             report(invitation, InvitationGrant.of(live, invitation).map(InvitationGrant::number));
         }
     }
@@ -295,8 +295,10 @@ public final class InviteCommand implements Callable<Integer> {
     }
 
     /** Says what may keep the newcomer out. None is an error, because this machine may see the gateways differently. */
-    private void warnOfAccess(NetworkInvitation invitation) {
-        if (invitation.gateways().stream().allMatch(HostPort::isLoopback)) {
+    private void warnOfAccess(NetworkInvitation invitation, boolean practice) {
+        if (practice && address == null) {
+            output.progress("note: an invitation to a practice network works only on this machine");
+        } else if (invitation.gateways().stream().allMatch(HostPort::isLoopback)) {
             output.progress("warning: " + GatewayAddress.format(invitation.gateways())
                     + " can be reached only from this machine; for another, give --address HOST:PORT");
         } else if (!invitation.hasTls()) {

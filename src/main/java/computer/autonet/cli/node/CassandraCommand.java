@@ -24,6 +24,9 @@ import picocli.CommandLine.Option;
                 + "Maven downloads it.",
         footer = "Example: autonet cassandra --data-dir data/cassandra")
 public final class CassandraCommand implements Callable<Integer> {
+    private static final String LIBRARY = "target/cassandra-lib";
+    private static final String LAUNCHER = "autonet-cassandra.jar";
+    private static final String POM = "deploy/cassandra/pom.xml";
     private static final long FETCH_MINUTES = 15;
     private static final int MOST_PORT = 65_535;
 
@@ -44,16 +47,16 @@ public final class CassandraCommand implements Callable<Integer> {
     @Option(
             names = "--library",
             paramLabel = "DIR",
-            defaultValue = "target/cassandra-lib",
+            defaultValue = LIBRARY,
             description = "Location of the Cassandra libraries (default: ${DEFAULT-VALUE}).")
-    Path library = Path.of("target", "cassandra-lib");
+    Path library = Path.of(LIBRARY);
 
     @Option(
             names = "--pom",
             paramLabel = "FILE",
-            defaultValue = "deploy/cassandra/pom.xml",
+            defaultValue = POM,
             description = "Maven POM used to download the libraries (default: ${DEFAULT-VALUE}).")
-    Path pom = Path.of("deploy", "cassandra", "pom.xml");
+    Path pom = Path.of(POM);
 
     @Mixin
     OutputOptions output = new OutputOptions();
@@ -65,7 +68,7 @@ public final class CassandraCommand implements Callable<Integer> {
                     "FLAG_INVALID", "--port " + port, "give a port from 1 to " + MOST_PORT + ", or 0 for any free one");
         }
         OperatingSystem.CURRENT.requirePosix("Cassandra");
-        fetch();
+        fetch(library, pom);
         try (CassandraServer server = CassandraServer.start(library, dataDir, port)) {
             var stopping = new AtomicBoolean();
             Runtime.getRuntime()
@@ -102,21 +105,36 @@ public final class CassandraCommand implements Callable<Integer> {
         Runtime.getRuntime().halt(0);
     }
 
-    private boolean isFetched() {
+    /** The library in the program's own folder, fetched if need be. */
+    static Path installed() throws InterruptedException {
+        Path home = Path.of(System.getProperty("autonet.home", ""));
+        Path library = home.resolve(LIBRARY);
+        Path pom = home.resolve(POM);
+        if (!Files.exists(pom) && !isFetched(library, pom)) {
+            throw new UserError(
+                    "CASSANDRA_MISSING",
+                    "this installation cannot fetch the Cassandra that several nodes need",
+                    "leave out --nodes, or use a checkout or the release archive");
+        }
+        fetch(library, pom);
+        return library;
+    }
+
+    private static boolean isFetched(Path library, Path pom) {
         Path sources = pom.toAbsolutePath().getParent();
         try {
             // Whoever has the library alone has nothing to make it from.
             return sources != null && Files.exists(pom)
                     ? CassandraServer.isCurrent(library, sources)
-                    : Files.exists(library.resolve("autonet-cassandra.jar"));
+                    : Files.exists(library.resolve(LAUNCHER));
         } catch (IOException e) {
             throw new UserError(
                     "CASSANDRA_MISSING", sources + " cannot be read (" + e.getMessage() + ")", "fix that", e);
         }
     }
 
-    private void fetch() throws InterruptedException {
-        if (isFetched()) {
+    private static void fetch(Path library, Path pom) throws InterruptedException {
+        if (isFetched(library, pom)) {
             return;
         }
         if (!Files.exists(pom)) {
@@ -133,14 +151,27 @@ public final class CassandraCommand implements Callable<Integer> {
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();
-            if (!maven.waitFor(FETCH_MINUTES, TimeUnit.MINUTES) || maven.exitValue() != 0) {
-                maven.destroyForcibly();
+            if (!succeeds(maven, library)) {
                 throw new UserError(
                         "CASSANDRA_MISSING", "Maven could not fetch it", "see " + log + ", fix that and try again");
             }
             Files.delete(log);
         } catch (IOException e) {
             throw new UserError("MAVEN_MISSING", "mvn cannot be started", "install Maven 3.8 or newer", e);
+        }
+    }
+
+    /** Maven packs the launcher before it copies the libraries, so after a failure that jar must not pass for a whole library. */
+    private static boolean succeeds(Process maven, Path library) throws IOException, InterruptedException {
+        boolean succeeded = false;
+        try {
+            succeeded = maven.waitFor(FETCH_MINUTES, TimeUnit.MINUTES) && maven.exitValue() == 0;
+            return succeeded;
+        } finally {
+            if (!succeeded) {
+                maven.destroyForcibly().onExit().join();
+                Files.deleteIfExists(library.resolve(LAUNCHER));
+            }
         }
     }
 }

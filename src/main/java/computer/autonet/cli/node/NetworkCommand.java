@@ -29,8 +29,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "network",
         mixinStandardHelpOptions = true,
-        description = "Create a network, invite others, join one, and manage profiles.",
+        description = "Start a practice network, create or join a real one, and manage profiles.",
         subcommands = {
+            NetworkStartCommand.class,
             NetworkCreateCommand.class,
             InviteCommand.class,
             InvitationsCommand.class,

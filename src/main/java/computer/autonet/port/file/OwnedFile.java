@@ -62,6 +62,21 @@ public final class OwnedFile implements AutoCloseable {
         }
     }
 
+    /** Whether a running process owns this file. It needs only the right to read, and several processes may ask at once. */
+    public static boolean isOwned(Path file) throws IOException {
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            return false;
+        }
+        synchronized (OWNED) {
+            if (OWNED.contains(file.toRealPath())) {
+                return true;
+            }
+            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+                return channel.tryLock(LOCKED_BYTE, 1, true) == null;
+            }
+        }
+    }
+
     /** The id of the process that owns such a file; empty where that does not stand in it yet. */
     public static Optional<String> owner(Path folder, String name) throws IOException {
         Path file = folder.toRealPath().resolve(name);
