@@ -16,7 +16,7 @@ final class CommandGroups {
     }
 
     private static final List<Group> GROUPS = List.of(
-            new Group("Train and use models", "train", "predict", "serve", "mcp", "data", "demo"),
+            new Group("Train and use models", "train", "verify", "predict", "serve", "mcp", "data", "demo"),
             new Group("Run a project on a network", "project", "task", "model", "infer", "market"),
             new Group("Earn with your machine", "worker", "device", "provider", "watchdog", "judge", "committee"),
             new Group("Manage keys and money", "key", "account", "mandate", "id", "bridge"),
@@ -46,7 +46,7 @@ final class CommandGroups {
                     "restore",
                     "spore",
                     "migrate"),
-            new Group("Inspect and audit", "export", "verify", "verify-proof", "process", "overlay"),
+            new Group("Inspect and audit", "export", "verify-proof", "process", "overlay"),
             new Group("Tools", "completion", "test", "soak", "bench"));
 
     private CommandGroups() {}

@@ -8,7 +8,8 @@ import computer.autonet.gateway.http.Browser;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.GuidePage;
-import computer.autonet.testkit.Local;
+import computer.autonet.testkit.LocalModels;
+import computer.autonet.testkit.Printed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,20 +26,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the commands of the README and of docs/guides, and compares the output that they show. {@link WalkthroughTest} has the operator's guide. */
 @Timeout(900)
 class GuidesTest {
-    private static final Path PENGUINS = Path.of("examples/penguins.csv");
+    private static final String ENCODER = "sentence-transformers/all-MiniLM-L6-v2";
 
     @TempDir
     Path home;
 
-    private int port;
     private GuideTerminal terminal;
 
     @BeforeEach
     void prepare() throws IOException {
-        port = Local.freePort();
-        terminal = new GuideTerminal(home, List.of("AUTONET_GATEWAY_PORT=" + port), List.of());
-        Files.createDirectory(home.resolve("examples"));
-        Files.copy(PENGUINS, home.resolve(PENGUINS));
+        terminal = new GuideTerminal(home, List.of(), List.of());
+        terminal.copyExamples();
     }
 
     @AfterEach
@@ -51,10 +49,36 @@ class GuidesTest {
     void theReadmesCommandsPrintWhatItShows() throws Exception {
         GuidePage page = read("README.md");
         List<String> commands = page.commands().lines().toList();
-        assertThat(commands).hasSize(3).endsWith("./autonet test");
+        assertThat(commands).hasSize(4).endsWith("./autonet test");
+        assertThat(Printed.by("--help").lines().limit(7).toList().toString())
+                .containsSubsequence(commands.stream()
+                        .limit(3)
+                        .map(command -> command.replace("./", ""))
+                        .toList());
 
-        page.assertShows(terminal.type(commands.get(0)));
-        assertThat(terminal.type(commands.get(1))).contains("Adelie", "Chinstrap", "Gentoo");
+        page.assertShows(terminal.type(commands.get(0)) + terminal.type(commands.get(1)));
+        assertThat(terminal.type(commands.get(2))).contains("Adelie", "Chinstrap", "Gentoo");
+    }
+
+    @Test
+    @Tag("integration")
+    void start05TheReadmeBuysABatchJobOnAPracticeNetworkInTwoCommands() throws Exception {
+        // A tiny model in a folder of that name stands for the download.
+        LocalModels.tinyEncoder(home.resolve(ENCODER));
+        GuidePage page = read("README.md");
+        page.commands();
+        page.next("text");
+        List<String> commands = page.commands().lines().toList();
+        assertThat(commands).hasSize(2);
+
+        String banner = terminal.type(commands.get(0));
+        assertThat(banner).contains(ENCODER + " --input examples/questions.txt").doesNotContain("warning");
+        terminal.type(commands.get(1));
+
+        assertThat(Files.readAllLines(home.resolve("data/vectors.csv")))
+                .hasSize(1
+                        + Files.readAllLines(Path.of("examples/questions.txt")).size());
+        assertThat(terminal.stopService()).contains("serving");
         page.assertFinished();
     }
 
@@ -83,7 +107,7 @@ class GuidesTest {
     @Tag("alone")
     void theWorkersGuideEndsWithMoreThanTheGrantAndNoLockedStake() throws Exception {
         GuidePage page = read("docs/guides/earn.md");
-        startNodeAndJoin(page);
+        startNetworkAndJoin(page);
         terminal.type(page.commands());
         terminal.service().await("withdrew", SECONDS);
         page.assertShows(terminal.service().text());
@@ -102,7 +126,7 @@ class GuidesTest {
     @Tag("faults")
     void theFederationGuideGivesThreeMembersTheSameModel() throws Exception {
         GuidePage page = read("docs/guides/federate.md");
-        startNodeAndJoin(page);
+        startNetworkAndJoin(page);
         Files.writeString(home.resolve("data/study.conf"), page.next("properties"));
         terminal.type(page.commands());
         assertThat(terminal.type(page.commands())).contains("bill_length_mm");
@@ -126,14 +150,13 @@ class GuidesTest {
     @Test
     @Tag("models")
     void batch08TheEmbeddingGuideBuysWhatPredictWrites() throws Exception {
-        String name = "sentence-transformers/all-MiniLM-L6-v2";
-        Path copy = PretrainedModel.fetch(name, line -> {});
+        Path copy = PretrainedModel.fetch(ENCODER, line -> {});
         // The terminal has its own home, so a folder of that name stands for the download.
-        Files.createDirectories(home.resolve(name).getParent());
-        Files.createSymbolicLink(home.resolve(name), copy.toAbsolutePath());
-        terminal = new GuideTerminal(home, List.of("AUTONET_GATEWAY_PORT=" + port), List.of("-Xmx2g"));
+        Files.createDirectories(home.resolve(ENCODER).getParent());
+        Files.createSymbolicLink(home.resolve(ENCODER), copy.toAbsolutePath());
+        terminal = new GuideTerminal(home, List.of(), List.of("-Xmx2g"));
         GuidePage page = read("docs/guides/embed.md");
-        startNodeAndJoin(page);
+        startNetworkAndJoin(page);
 
         page.assertShows(terminal.type(page.commands()));
         page.assertShows(terminal.type(page.commands()));
@@ -152,7 +175,7 @@ class GuidesTest {
     @Tag("faults")
     void theBountyGuidePaysHoldersOnAPlainNodeAndEndsWithAVerifiedModel() throws Exception {
         GuidePage page = read("docs/guides/bounty.md");
-        startNodeAndJoin(page);
+        startNetworkAndJoin(page);
         Forked owner = terminal.start(page.commands().strip());
         String project = owner.await("project ", SECONDS).strip();
         page.assertShows(owner.text());
@@ -182,7 +205,7 @@ class GuidesTest {
     void inTheDecisionGuideTwoOfThreeApproveATrainingAndAJurorClosesAProject() throws Exception {
         Browser.assumeInstalled();
         GuidePage page = read("docs/guides/decide.md");
-        List<String> joined = found("(?m)^(?:identity|address) .*?([0-9a-f]{64})", startNodeAndJoin(page));
+        List<String> joined = found("(?m)^(?:identity|address) .*?([0-9a-f]{64})", startNetworkAndJoin(page));
         String dao = lastId("dao", page.commands().replace("BOB", joined.get(0)).replace("CAROL", joined.get(1)));
         String proposal = lastId("proposal", page.commands().replace("DAO", dao));
         List<String> links = new ArrayList<>();
@@ -226,17 +249,15 @@ class GuidesTest {
     }
 
     /** Returns what the joining members see. */
-    private String startNodeAndJoin(GuidePage page) throws Exception {
+    private String startNetworkAndJoin(GuidePage page) throws Exception {
         terminal.type(page.commands());
-        assertThat(terminal.type(page.commands()))
-                .as("an invitation to loopback")
-                .contains("warning");
+        assertThat(terminal.type(page.commands())).as("the invitations").doesNotContain("warning");
         String joined = terminal.type(page.commands());
         assertThat(joined).as("the grant").contains("600");
         return joined;
     }
 
-    private GuidePage read(String file) throws IOException {
-        return new GuidePage(Files.readString(Path.of(file)).replace("127.0.0.1:9090", "127.0.0.1:" + port));
+    private static GuidePage read(String file) throws IOException {
+        return new GuidePage(Files.readString(Path.of(file)));
     }
 }

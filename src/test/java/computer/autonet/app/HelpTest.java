@@ -44,14 +44,14 @@ class HelpTest {
     }
 
     @Test
-    void everyCommandStandsInOneGroupWithTrainPredictAndServeFirst() {
+    void everyCommandStandsInOneGroupWithTrainVerifyAndPredictFirst() {
         String help = Printed.by("--help");
         assertThat(Pattern.compile("(?m)^  ([a-z][a-z-]*)")
                         .matcher(help)
                         .results()
                         .map(found -> found.group(1)))
                 .as("name each top-level command once in CommandGroups")
-                .startsWith("train", "predict", "serve")
+                .startsWith("train", "verify", "predict", "serve")
                 .containsExactlyInAnyOrderElementsOf(LINE.getSubcommands().values().stream()
                         .map(CommandLine::getCommandName)
                         .distinct()

@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
         name = "cloud",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "Run services that a circle has approved, in providers' sandboxes.")
+        description = "Run a service in providers' sandboxes, once its owners have signed each version.")
 public final class CloudCommands implements Runnable {
     static final String FOLDER = "A folder with a cloud.json.";
 

@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
         name = "market",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "Sell a project's model: create a market, serve it, challenge an answer.")
+        description = "Sell the answers of a trained model, a base model or a program, and challenge false ones.")
 public final class MarketCommands implements Runnable {
     private final CliContext context;
 
