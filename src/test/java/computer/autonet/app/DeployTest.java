@@ -52,6 +52,9 @@ class DeployTest {
         String name = archive.getFileName().toString().replace(".tar.gz", "");
         Path unpacked = folder.resolve(name);
         assertThat(says(unpacked, "./autonet", "--version"))
+                .as("the first command")
+                .startsWith("archiving classes");
+        assertThat(says(unpacked, "./autonet", "--version"))
                 .startsWith(name.replaceFirst("-", " ") + " (commit ")
                 .isEqualTo(last(says(Path.of("."), "./autonet", "--version")));
         assertThat(unpacked.resolve("share/autonet.1"))
@@ -73,8 +76,9 @@ class DeployTest {
             }
         }
         assertThat(unpacked.resolve("README.md")).isNotEmptyFile();
-        assertThat(unpacked.resolve("docs/README.md")).isNotEmptyFile();
         assertThat(unpacked.resolve("docs/spec/node.md")).isNotEmptyFile();
+        assertThat(ReleaseDocsTest.deadLinks(unpacked)).isEmpty();
+        assertThat(unpacked.resolve("deploy/cassandra/pom.xml")).isNotEmptyFile();
         assertThat(List.of("autonet.bash", "node.conf", "autonet.1", "autonet.service", "bill-of-materials.json"))
                 .allSatisfy(file ->
                         assertThat(unpacked.resolve("share").resolve(file)).isNotEmptyFile());
