@@ -55,6 +55,9 @@ final class ActQueue {
     /** Outcomes of earlier commands; several times as many as can be queued. */
     private static final int REMEMBERED = 256;
 
+    /** After a receipt, the next nonce is used for this long without a query. */
+    private static final long FRESH_MILLIS = 10_000;
+
     private final GatewayApi gateway;
     private final NetworkClient network;
     private final SigningKey key;
@@ -63,6 +66,8 @@ final class ActQueue {
     private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
     private int waiting;
     private volatile long nextNonce;
+    private volatile @Nullable Receipted latest;
+    private volatile KeyUse keyUse = KeyUse.UNKNOWN;
     private List<Intent.Attempt> resumed = List.of();
 
     /** Messages without a receipt. The gateway has their signatures, so these prove no collision. */
@@ -70,6 +75,16 @@ final class ActQueue {
 
     /** Nonces whose latest message got a receipt. Like {@link #failed}, only used by the command whose turn it is. */
     private final Set<Long> acknowledged = Collections.newSetFromMap(new LruMap<>(REMEMBERED));
+
+    /** The latest message sent, if it got a receipt. */
+    private record Receipted(long nonce, long atMillis) {}
+
+    /** Whether another program signs with the same key, judging by the nonces. */
+    private enum KeyUse {
+        UNKNOWN,
+        EXCLUSIVE,
+        SHARED
+    }
 
     ActQueue(GatewayApi gateway, NetworkClient network, SigningKey key, ProcessId target) {
         this.gateway = gateway;
@@ -115,7 +130,28 @@ final class ActQueue {
                 .build();
         return Retries.CALL
                 .run(network.timer(), "asking for the nonce", () -> gateway.getNonce(request))
-                .thenApply(GetNonceResponse::getNextNonce);
+                .thenApply(GetNonceResponse::getNextNonce)
+                .thenApply(this::observe);
+    }
+
+    private long observe(long next) {
+        Receipted before = latest;
+        if (before != null && keyUse != KeyUse.SHARED) {
+            keyUse = next > before.nonce() + 1 ? KeyUse.SHARED : KeyUse.EXCLUSIVE;
+        }
+        return next;
+    }
+
+    /**
+     * Whether the remembered nonce is worth trying without a query. A wrong guess is safe, but costs the proof of a collision. Where that
+     * waits for a checkpoint, one query must first have shown that nobody else uses the key.
+     */
+    private boolean isNonceFresh() {
+        Receipted before = latest;
+        return before != null
+                && Math.abs(network.timer().millis() - before.atMillis()) < FRESH_MILLIS
+                && (keyUse == KeyUse.EXCLUSIVE
+                        || (keyUse == KeyUse.UNKNOWN && !network.proofs().confirmsCollisions()));
     }
 
     /** One command's turn. */
@@ -139,8 +175,7 @@ final class ActQueue {
                 // This client has since got a receipt for that nonce.
                 intent.attempts.clear();
             }
-            // A query is cheaper than the proof of a collision.
-            if (!repeatable && !queued) {
+            if (!repeatable && !queued && !isNonceFresh()) {
                 nextNonce = 0;
             }
             return repeatable || intent.attempts.isEmpty() ? signAnew() : reconcile();
@@ -202,6 +237,7 @@ final class ActQueue {
             if (log != null) {
                 log.accept(message);
             }
+            latest = null;
             signed.add(message.id());
             intent.attempts.add(Intent.Attempt.of(message));
             acknowledged.remove(message.nonce());
@@ -228,6 +264,7 @@ final class ActQueue {
         private Receipt accepted(Message message, SubmitResponse response) {
             nextNonce = message.nonce() + 1;
             Receipt receipt = receipt(response, target);
+            latest = new Receipted(message.nonce(), network.timer().millis());
             network.proofContext.received(receipt, message.id());
             acknowledged.add(message.nonce());
             intent.attempts.clear();
@@ -246,6 +283,9 @@ final class ActQueue {
             boolean nonceTaken = refused.is(Code.NONCE_USED) || refused.is(Code.NONCE_GAP);
             boolean clockWrong = refused.is(Code.EXPIRED) || refused.is(Code.EXPIRES_TOO_LATE);
             nextNonce = nonceTaken || clockWrong ? 0 : message.nonce();
+            if (refused.is(Code.NONCE_USED) && !doubtful) {
+                keyUse = KeyUse.SHARED;
+            }
             if (clockWrong) {
                 network.forgetClock();
             }

@@ -81,6 +81,11 @@ public final class Proofs {
                 });
     }
 
+    /** Whether {@link #confirmCollision} may wait for a checkpoint. */
+    boolean confirmsCollisions() {
+        return client.verifies() || context.collisionCheckpoint != null;
+    }
+
     /** WORK-01: true when a checkpoint covers the entry, and false if there is none to trust. Fails if none comes in time. */
     CompletionStage<Boolean> confirmCollision(SealedEntry entry) {
         Hash trusted = context.collisionCheckpoint;

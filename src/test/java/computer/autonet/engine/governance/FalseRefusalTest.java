@@ -64,6 +64,7 @@ class FalseRefusalTest {
         Runnable beforeNextSubmit = () -> {};
         Runnable duringPause = () -> network.grow(1);
         int pauses;
+        int nonceQueries;
 
         Gateway() {
             super(network.kernels, network.blobs);
@@ -73,6 +74,7 @@ class FalseRefusalTest {
         @SuppressWarnings("unchecked") // the request's type determines the answer's
         protected <T extends com.google.protobuf.Message> CompletionStage<T> call(
                 Object request, Supplier<Optional<T>> act) {
+            nonceQueries += request instanceof GetNonceRequest ? 1 : 0;
             if (hidesNonce && request instanceof GetNonceRequest) {
                 return CompletableFuture.completedFuture(
                         (T) GetNonceResponse.newBuilder().setNextNonce(1).build());
@@ -182,6 +184,50 @@ class FalseRefusalTest {
         assertThat(pay(10).entryHash())
                 .isEqualTo(network.kernels.process(account).head());
         assertSpent(10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void paymentsInQuickSuccessionAskForNoNonce(boolean trustsCheckpoint) {
+        if (trustsCheckpoint) {
+            client.trustCheckpoint(network.grow(1).id());
+        }
+        int first = trustsCheckpoint ? 2 : 1;
+        for (int i = 0; i < 20; i++) {
+            network.kernels.nowMillis += 9_000;
+            pay(1);
+        }
+        assertThat(gateway.nonceQueries).isEqualTo(first);
+
+        network.kernels.nowMillis += 10_000;
+        pay(1);
+        assertThat(gateway.nonceQueries).isEqualTo(first + 1);
+        assertSpent(21);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void programsThatTakeTurnsWithAKeyCollideAtMostOnceAndAwaitNoCheckpoint(boolean trustsCheckpoint) {
+        if (trustsCheckpoint) {
+            client.trustCheckpoint(network.grow(1).id());
+        }
+        for (int i = 0; i < 5; i++) {
+            pay(10);
+            rivalPays();
+        }
+        assertThat(sent).hasSize(trustsCheckpoint ? 5 : 6);
+        assertThat(gateway.pauses).isZero();
+        assertSpent(55);
+    }
+
+    @Test
+    void aFalseRefusalOfARememberedNonceRepeatsNoPayment() {
+        pay(1);
+        gateway.refusal = Optional.of("NONCE_USED");
+        pay(10);
+        pay(100);
+        assertThat(sent).extracting(Message::nonce).containsExactly(1L, 2L, 3L);
+        assertSpent(111);
     }
 
     @Test
