@@ -3,6 +3,7 @@
 import base64
 import json
 import tempfile
+import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -290,6 +291,15 @@ class Lies(unittest.TestCase):
             self.assertRaisesRegex(AutonetError, "^CLOCK_SKEW", self.client.transfer, "ab" * 32, atn(1))
             submit.assert_not_called()
         self.client.transfer("ab" * 32, atn(1))
+
+    def test_a_machine_with_a_fast_clock_pays(self):
+        true_time = time.time
+        with patch("time.time", lambda: true_time() + 3600):
+            self.client.gateway.synchronize_clock()
+            before = self.client.balance()
+            self.client.transfer("ab" * 32, atn(1))
+        self.client.gateway.synchronize_clock()
+        self.assertLessEqual(self.client.balance(), before - atn(1))
 
 
 class Tls(unittest.TestCase):

@@ -32,7 +32,7 @@ export interface GatewayOptions {
   attempts?: number;
   /** In hex. A gateway of another network is refused. */
   networkId?: string;
-  /** No command is signed while the gateway's clock differs from this machine's by more. Default: 600,000. */
+  /** No command is signed while the gateway's clock is ahead of this machine's by more. Default: 600,000. */
   maxClockSkewMs?: number;
 }
 
@@ -100,11 +100,11 @@ export class Gateway {
     this.#clockOffset = network.nowMillis - BigInt(Date.now());
   }
 
-  /** The time on the node's clock. Expiries and locks count from it, so it must be near this machine's. */
+  /** The time on the node's clock. Expiries and locks count from it, so it must not be far ahead of this machine's. */
   nowMillis(): bigint {
-    const skew = Math.abs(Number(this.#clockOffset));
+    const skew = Number(this.#clockOffset);
     if (skew > this.#maxClockSkewMs) {
-      const found = `the clocks of ${this.#address} and this machine differ by ${Math.round(skew / 1000)} s`;
+      const found = `the clock of ${this.#address} is ${Math.round(skew / 1000)} s ahead of this machine's`;
       throw new AutonetError("CLOCK_SKEW", `${found}; correct the wrong one and connect again, or raise maxClockSkewMs`);
     }
     return BigInt(Date.now()) + this.#clockOffset;

@@ -284,6 +284,15 @@ test("Lies: nothing is signed for another network than the pinned one, or by a f
   await assert.rejects(client.transfer(other, atn("1")), { code: "CLOCK_SKEW" });
 });
 
+test("Lies: a machine with a fast clock pays", async (t) => {
+  const trueNow = Date.now;
+  t.mock.method(Date, "now", () => trueNow() + 3_600_000);
+  const client = await connect(t);
+  const before = await client.balance();
+  await client.transfer(other, atn("1"));
+  assert.ok((await client.balance()) <= before - atn("1"));
+});
+
 test("Tls: an answer is bought, and both sides need a trusted certificate", async (t) => {
   const files = ["server/ca.crt", "client/ca.crt", "client/tls.key", "client/tls.crt"];
   const [ca, otherCa, key, cert] = await Promise.all(files.map((name) => readFile(`${env.TLS}/${name}`)));

@@ -26,7 +26,7 @@ class Client:
 
     `credentials` turn on TLS. A call is tried `attempts` times, for `timeout` seconds each.
     With `network_id`, a gateway of another network is refused. No command is signed while the gateway's clock
-    differs from this machine's by more than `max_clock_skew` seconds.
+    is ahead of this machine's by more than `max_clock_skew` seconds.
     """
 
     def __init__(

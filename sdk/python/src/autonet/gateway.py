@@ -98,11 +98,11 @@ class Gateway:
         return network
 
     def now_millis(self) -> int:
-        """The time on the node's clock. Expiries and locks count from it, so it must be near this machine's."""
-        if abs(self._clock_offset) > self._max_offset:
+        """The node's time. Expiries and locks count from it, so it must not be far ahead of this machine's."""
+        if self._clock_offset > self._max_offset:
             self.synchronize_clock()  # Either clock may have been corrected.
-        if (skew := abs(self._clock_offset)) > self._max_offset:
-            found = f"the clocks of {self._address} and this machine differ by {skew / 1000:.0f} s"
+        if self._clock_offset > self._max_offset:
+            found = f"the clock of {self._address} is {self._clock_offset / 1000:.0f} s ahead of this machine's"
             raise AutonetError("CLOCK_SKEW", f"{found}; correct the wrong one, or raise max_clock_skew")
         return int(time.time() * 1000 + self._clock_offset)
 

@@ -172,7 +172,7 @@ public final class NetworkClient {
         return proofContext.verification.lie(what);
     }
 
-    /** With a {@link Verification}, throws CLOCK_SKEW if the gateway's time is more than ten minutes from this machine's. */
+    /** With a {@link Verification}, throws CLOCK_SKEW if the gateway's time is over ten minutes ahead of this machine's; with proofs, also if it is that far behind. */
     public void requireClock(long networkMillis) {
         description.requireClock(networkMillis);
     }

@@ -112,7 +112,9 @@ final class NetworkDescription {
     CompletionStage<NetworkInfo> forSigning() {
         return network().thenApply(info -> {
             try {
-                requireClock(info.nowMillis());
+                if (isChecked()) {
+                    verification.requireSigningClock(info.nowMillis() - timer.millis());
+                }
                 return info;
             } catch (RefusedException e) {
                 forgetClock();
@@ -122,9 +124,13 @@ final class NetworkDescription {
     }
 
     void requireClock(long networkMillis) {
-        if (!verification.equals(Verification.NONE)) {
-            verification.requireClock(networkMillis - timer.millis());
+        if (isChecked()) {
+            verification.requireCurrentClock(networkMillis - timer.millis());
         }
+    }
+
+    private boolean isChecked() {
+        return !verification.equals(Verification.NONE);
     }
 
     void forgetClock() {

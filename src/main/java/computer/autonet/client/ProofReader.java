@@ -226,7 +226,8 @@ final class ProofReader {
                         + " minutes that covers its answer about " + subject;
             } else {
                 obstacle = "shows no checkpoint from the last "
-                        + Duration.ofMillis(timer.millis() - at.atMillis()).toMinutes() + " minutes";
+                        + Duration.ofMillis(timer.millis() - at.atMillis()).toMinutes()
+                        + " minutes by this machine's clock";
             }
             return found.filter(any -> isUsable(at, freshness));
         }

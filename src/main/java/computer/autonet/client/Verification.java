@@ -71,8 +71,18 @@ public record Verification(String gateway, Optional<TrustedCheckpoint> checkpoin
                         + " from a trusted source (committee show) and save it in the profile");
     }
 
-    void requireClock(long aheadMillis) {
-        if (aheadMillis > Kernel.MAX_LIFE_MILLIS || aheadMillis < -Kernel.MAX_LIFE_MILLIS) {
+    /** For a time that decides what is valid now. An early one could revive an expired id, which matters only beside proved facts. */
+    void requireCurrentClock(long aheadMillis) {
+        requireClock(aheadMillis, checkpoint.isPresent());
+    }
+
+    /** For a time that sets an expiry. An early one only shortens the signature's life, so this machine's clock may be fast. */
+    void requireSigningClock(long aheadMillis) {
+        requireClock(aheadMillis, false);
+    }
+
+    private void requireClock(long aheadMillis, boolean bothWays) {
+        if (aheadMillis > Kernel.MAX_LIFE_MILLIS || (bothWays && aheadMillis < -Kernel.MAX_LIFE_MILLIS)) {
             throw refusal(
                     SKEW,
                     "reports a time that is " + Math.abs(aheadMillis / 60_000) + " minutes "

@@ -101,7 +101,7 @@ final class VerifyingGateway extends UnprovedCalls {
                 if (checkpoint.law().equals(claimed)) {
                     return CompletableFuture.completedFuture(shown);
                 }
-                verification.requireClock(aheadMillis);
+                verification.requireCurrentClock(aheadMillis);
                 return requireEnacted(claimed, shown, checkpoint);
             });
         });

@@ -252,7 +252,7 @@ public final class Session implements AutoCloseable {
                 "NO_SUCH_PROJECT", "there is no " + project, "check the id that project create printed");
     }
 
-    /** The node's time, milliseconds since 1970. Under a profile, one far from this machine's fails with CLOCK_SKEW. */
+    /** The node's time, milliseconds since 1970. Under a profile, it must pass {@link NetworkClient#requireClock}. */
     public long nowMillis() {
         long now = await(liveClient().gateway().getNetwork(GetNetworkRequest.getDefaultInstance()))
                 .getNowMillis();

@@ -359,6 +359,16 @@ class VerifyingGatewayTest implements Verification.Listener {
     }
 
     @Test
+    void anEarlyTimeIsFitForAnExpiryButNotToJudgeProvedFacts() {
+        long hour = 3_600_000;
+        changeNetwork(shown -> shown.setNowMillis(shown.getNowMillis() - hour));
+
+        long signing = net.get(client.description.forSigning()).nowMillis();
+        assertThat(signing).isLessThanOrEqualTo(client.timer().millis() - hour);
+        assertThatThrownBy(() -> client.requireClock(signing)).hasMessageStartingWith("CLOCK_SKEW");
+    }
+
+    @Test
     void proof06AFalseLawTreasuryBatchOrClockIsRefused() {
         changeNetwork(shown -> shown.setLaw(LawCodec.toProto(net.genesis.law().with(Parameter.FIRST_PAYMENT, 5))));
         assertFails("GATEWAY_LIED", client(first).law());

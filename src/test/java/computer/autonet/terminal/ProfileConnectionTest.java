@@ -144,6 +144,17 @@ class ProfileConnectionTest {
     }
 
     @Test
+    void aGatewayWhoseClockIsBehindGetsASignature() throws IOException {
+        lie = answer ->
+                answer.setNowMillis(answer.getNowMillis() - Duration.ofHours(1).toMillis());
+        assertThat(open(place()).nowMillis()).isLessThan(network.clock.millis());
+
+        // Here the time is false, so the signatures have expired.
+        assertThatThrownBy(() -> pay(place())).hasMessageStartingWith("EXPIRED");
+        assertThat(received(place())).isEqualTo(Amount.ZERO);
+    }
+
+    @Test
     void invite16TheFirstCommandToPinANameWins() throws IOException {
         Session early = open(place());
         open(place()).pins().require("name/acme", "first");
