@@ -73,7 +73,7 @@ public final class McpCommand implements Callable<Integer>, LocalByDefault {
 
     @Option(
             names = "--whole-results",
-            description = "Do not cut results to 40,000 characters, as suits a program rather than a model.")
+            description = "Do not cut the text of results to 40,000 characters. Their structured content is never cut.")
     boolean wholeResults;
 
     public McpCommand(CliContext context) {

@@ -12,9 +12,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Keeps the results of local tools within what clients pass to a model: commonly 25,000 tokens, at two digits a token. */
+/** Keeps the text of local tools' results within what clients pass to a model: commonly 25,000 tokens, at two digits a token. */
 final class ResultLimit {
     static final int MAX_CHARS = 40_000;
+    static final int NONE = Integer.MAX_VALUE;
 
     /** More would fill a model's context. */
     static final int MAX_PREDICTIONS = 100;
@@ -30,9 +31,8 @@ final class ResultLimit {
                 tool.quotes(),
                 tool.required(),
                 tool.optional(),
-                arguments -> fit(
-                        (ObjectNode) tool.handler().call(arguments),
-                        whole || arguments.json(DataTools.ROWS).isPresent() ? Integer.MAX_VALUE : MAX_CHARS));
+                arguments -> fit((ObjectNode) tool.handler().call(arguments), NONE),
+                arguments -> whole || arguments.json(DataTools.ROWS).isPresent() ? NONE : MAX_CHARS);
     }
 
     /** Gives up whole rows first, which {@code omitted} counts, and then the ends of the largest values, which {@code shortened} names. */
@@ -53,7 +53,7 @@ final class ResultLimit {
     }
 
     private static void fitPredictions(ObjectNode result, ArrayNode rows, int maxChars) {
-        int total = rows.size();
+        int total = rows.size() + result.path("omitted").asInt();
         while (rows.size() > MAX_PREDICTIONS) {
             rows.remove(rows.size() - 1);
         }

@@ -71,11 +71,15 @@ final class ToolServer {
     private static McpSchema.CallToolResult call(AgentTool tool, McpSchema.CallToolRequest request) {
         try {
             JsonNode values = JSON.valueToTree(Objects.requireNonNullElse(request.arguments(), Map.of()));
-            return result(labelled(tool, tool.handler().call(new ToolArguments(tool.name(), values))), false);
+            var arguments = new ToolArguments(tool.name(), values);
+            JsonNode content = tool.handler().call(arguments);
+            int limit = tool.textLimit().applyAsInt(arguments);
+            JsonNode text = limit == ResultLimit.NONE ? content : ResultLimit.fit(content.deepCopy(), limit);
+            return result(labelled(tool, content), labelled(tool, text), false);
         } catch (InterruptedException | CancellationException e) {
-            return result(JSON.createObjectNode().put("code", "INTERRUPTED"), true);
+            return failed(JSON.createObjectNode().put("code", "INTERRUPTED"));
         } catch (IOException | RuntimeException | OutOfMemoryError | LinkageError e) {
-            return result(error(tool, Causes.of(e)), true);
+            return failed(error(tool, Causes.of(e)));
         }
     }
 
@@ -105,9 +109,13 @@ final class ToolServer {
                         .set("untrusted", content);
     }
 
-    private static McpSchema.CallToolResult result(ObjectNode content, boolean failed) {
+    private static McpSchema.CallToolResult failed(ObjectNode error) {
+        return result(error, error, true);
+    }
+
+    private static McpSchema.CallToolResult result(ObjectNode content, ObjectNode text, boolean failed) {
         return McpSchema.CallToolResult.builder()
-                .addTextContent(TerminalText.escape(content.toString()))
+                .addTextContent(TerminalText.escape(text.toString()))
                 .structuredContent(content)
                 .isError(failed)
                 .build();

@@ -12,6 +12,7 @@ import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.ProfileStore;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.TinyLlama;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,8 +86,14 @@ class LocalToolsTest {
                 .contains("column", "--test=x");
     }
 
+    private static JsonNode text(JsonNode reply) throws IOException {
+        return JsonMappers.JSON
+                .readTree(reply.at("/result/content/0/text").asText())
+                .get("untrusted");
+    }
+
     @Test
-    void aPreviewOfManyClassesKeepsEveryKeyAndListedRowsAreNeverCut() throws Exception {
+    void onlyTheTextOfAPreviewIsCutAndItKeepsEveryKey() throws Exception {
         Path data = Files.write(
                 root.resolve("d.csv"),
                 Stream.concat(
@@ -97,14 +104,15 @@ class LocalToolsTest {
         List<String> rows =
                 IntStream.range(0, 100).mapToObj(i -> "{'x':" + i % 40 + "}").toList();
 
-        JsonNode preview =
-                server().call("predict", "{'model':'m','data':'d.csv'}").get("untrusted");
-        JsonNode whole = server("--whole-results")
-                .call("predict", "{'model':'m','data':'d.csv'}")
-                .get("untrusted");
-        JsonNode listed =
-                server().call("predict", "{'model':'m','rows':" + rows + "}").get("untrusted");
+        String ofFile = McpExchange.request(1, "predict", "{'model':'m','data':'d.csv'}");
+        String ofRows = McpExchange.request(2, "predict", "{'model':'m','rows':" + rows + "}");
+        List<JsonNode> replies = server().send(List.of(ofFile, ofRows));
+        JsonNode preview = text(replies.get(0));
+        JsonNode listed = text(replies.get(1));
+        JsonNode whole = text(server("--whole-results").send(List.of(ofFile)).get(0));
 
+        assertThat(replies.get(0).at("/result/structuredContent/untrusted")).isEqualTo(whole);
+        assertThat(whole.get("omitted").asInt()).isEqualTo(300);
         int shown = preview.get("predictions").size();
         assertThat(preview.toString()).hasSizeLessThanOrEqualTo(ResultLimit.MAX_CHARS);
         assertThat(shown)
