@@ -60,9 +60,9 @@ final class AccountStories {
                 .download("blob get " + blob + " --out ~/out")
                 .commands("blob pin " + blob + " --keep 60d")
                 .risking(Risk.OMISSION, "StatBlobResponse with 64 copies", "account KeepBlob: .parity")
-                .commands("blob pay --periods 100 " + blob)
+                .commands("blob pay --periods 100 --budget 1 " + blob)
                 .risking(Risk.OMISSION, "\\w+ for prolongBlob", "agreement End: new")
-                // These two stay within the default budget, unlike the exorbitant price.
+                // These two stay within the budget, unlike the exorbitant price.
                 .risking(
                         Risk.OMISSION,
                         "GetOverlayResponse.self.offers.price",
@@ -72,7 +72,7 @@ final class AccountStories {
                         "StatBlobResponse with 64 copies",
                         "account Create: .*(manifest|places|amount|funds)|account KeepBlob: .parity")
                 .aside()
-                .commands("blob pay --price 0.01 " + blob)
+                .commands("blob pay --price 0.01 --budget 1 " + blob)
                 .risking(Risk.OMISSION, "\\w+ for prolongBlob", "agreement End: new")
                 .risking(Risk.OMISSION, "StatBlobResponse.blobs.claims hidden", "account KeepBlob: .until_millis")
                 .step("PaidKeeping", run -> {

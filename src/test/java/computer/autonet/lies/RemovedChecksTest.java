@@ -33,7 +33,6 @@ class RemovedChecksTest {
         "protocol.committee.ValidatorStakes, vouchFor, jury open, up to the CHECKPOINT",
         "cli.storage.FragmentCheck, require, blob pay, blobs.root",
         "cli.storage.AgreementOptions, requireBudget, blob pay, exorbitant price",
-        "cli.storage.AgreementOptions, isBoundedByPrice, blob pay --price, 64 copies",
         "client.VerifiedCheckpoint, isRecent, blob put, replay",
         "engine.work.RoundProofs, confirmSeats, worker, log of task.* with mallory for carol",
         "client.ProvedFacts, confirmModel, worker, base crafted",

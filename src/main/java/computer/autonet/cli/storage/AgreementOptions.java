@@ -9,6 +9,7 @@ import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.storage.Layout;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Confirmation;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.SpreadBlob;
@@ -62,13 +63,13 @@ final class AgreementOptions {
             names = "--budget",
             paramLabel = "ATN",
             description =
-                    "Most to lock for all blobs and periods. Without it, a verifying profile refuses very high asking prices.")
+                    "Most to lock for all blobs and periods. Without it, a verifying profile warns of very high prices, and asks at a terminal.")
     @Nullable
     String budget;
 
     /**
      * Bounds the cost by numbers that the gateway cannot choose. Signed prices would not do: no log records who holds a fragment, so
-     * a gateway could show providers of its own.
+     * a gateway could show providers of its own. A high price may also be honest, so only {@code --budget} stops a script.
      *
      * @param forms with sizes that {@link FragmentCheck} has confirmed, if the client verifies
      */
@@ -88,13 +89,15 @@ final class AgreementOptions {
             if (limit.covers(cost)) {
                 return;
             }
-            if (RulesFeature.STORAGE_BUDGET.isEnacted(law)) {
+            notes.accept("warning: " + found + " at unverified prices, where up to " + limit.brief()
+                    + " ATN is usual; --budget limits the cost");
+            if (RulesFeature.STORAGE_BUDGET.isEnacted(law)
+                    && !Confirmation.unlessDeclined("Lock " + cost.briefUp() + " ATN?")) {
                 throw CliException.users(
                         "BUDGET_TOO_SMALL",
                         found + ", above the default budget of " + limit.brief() + " ATN, and nothing was paid",
                         "compare another gateway, or accept the cost with --budget " + cost);
             }
-            notes.accept("warning: " + found + " at unverified prices; --budget limits the cost");
         }
     }
 
