@@ -11,8 +11,8 @@ import computer.autonet.port.training.ModelDesigner;
 import java.util.Optional;
 
 /**
- * What {@code --model auto} stands for. The choice never depends on what can be downloaded, so a command gives the same model on
- * every machine.
+ * What {@code --model auto} stands for. A command gives the same model on every machine, with one exception: the cached English
+ * encoder stands in for a multilingual one that cannot be downloaded.
  *
  * @param model the equivalent value of {@code --model}
  */
@@ -86,11 +86,16 @@ public record AutoModel(String model, String description, Optional<Download> dow
         return gain.map(text -> "tip        --model auto " + text);
     }
 
+    /** Whether the error is a failure to fetch this choice's pretrained model. */
+    boolean isUnavailable(DataException error) {
+        return download.isPresent()
+                && (error.reason() == DataException.Reason.DOWNLOAD_FAILED
+                        || error.reason() == DataException.Reason.MODEL_NOT_FOUND);
+    }
+
     /** Adds the model's name and what works offline to a failed download. Other errors stay as they are. */
     DataException explain(DataException error) {
-        if (download.isEmpty()
-                || (error.reason() != DataException.Reason.DOWNLOAD_FAILED
-                        && error.reason() != DataException.Reason.MODEL_NOT_FOUND)) {
+        if (!isUnavailable(error)) {
             return error;
         }
         return new DataException(

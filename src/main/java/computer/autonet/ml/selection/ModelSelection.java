@@ -6,6 +6,8 @@ import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.DataKind;
 import computer.autonet.ml.data.dataset.LanguageSurvey;
 import computer.autonet.ml.data.dataset.TextUse;
+import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.port.training.SavedModel;
@@ -64,13 +66,31 @@ public final class ModelSelection {
         if (!AutoModel.isChosen(choice)) {
             return analyzeChecked(importer, data);
         }
-        AutoModel auto = choose(importer, data);
+        return analyzeAuto(choose(importer, data), importer, data);
+    }
+
+    private DataAnalysis analyzeAuto(AutoModel auto, DataImporter importer, Path data) {
         use(auto);
         try {
             return analyzeChecked(importer, data);
         } catch (DataException e) {
-            throw auto.explain(e);
+            if (!auto.equals(AutoModel.multilingual()) || !auto.isUnavailable(e) || !canUseEnglishEncoder()) {
+                throw auto.explain(e);
+            }
+            progress.accept("warning: " + PretrainedModel.MULTILINGUAL
+                    + " suits this text better, but cannot be fetched ("
+                    + e.problem() + "), so the cached English encoder is used; once it can be fetched, this command"
+                    + " starts a new training with it");
+            return analyzeAuto(AutoModel.of(DataKind.TABLE_WITH_TEXT), importer, data);
         }
+    }
+
+    /** Not after Ctrl-C, nor in a dry run whose real run would download the other encoder. */
+    private boolean canUseEnglishEncoder() {
+        var hub = new ModelHub(System.getenv(), progress);
+        return !Thread.currentThread().isInterrupted()
+                && !hub.postponesDownloads()
+                && hub.hasCachedWeights(PretrainedModel.DEFAULT);
     }
 
     private AutoModel choose(DataImporter importer, Path data) {

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -181,12 +182,38 @@ class ModelSelectionTest {
                 .contains("could not fetch " + PretrainedModel.DEFAULT, "leave out --text");
     }
 
-    private String offline(Path data, String... flags) throws Exception {
-        List<String> environment = List.of("env", "HF_HUB_OFFLINE=1", "HF_HOME=" + folder, "HF_HUB_CACHE=" + folder);
-        try (Forked run = Forked.start(
+    @Test
+    @Tag("integration")
+    void withoutTheMultilingualEncoderAutoTakesTheCachedEnglishOneAndWarns() throws Exception {
+        Path data = Files.write(
+                folder.resolve("letters.csv"),
+                Stream.concat(
+                                Stream.of("letter,y"),
+                                IntStream.range(0, 60)
+                                        .mapToObj(i ->
+                                                "Wir haben den Antrag für das Haus " + i + " geprüft," + (i % 2 == 0)))
+                        .toList());
+        Path cached = folder.resolve("models--" + PretrainedModel.DEFAULT.replace("/", "--"));
+        String commit = "1".repeat(40);
+        LocalModels.tinyEncoder(cached.resolve("snapshots").resolve(commit));
+        Files.writeString(Files.createDirectory(cached.resolve("refs")).resolve("main"), commit);
+
+        try (Forked run = startOffline(
+                data, "--label=y", "--text=letter", "--rounds=1", "--solvers=1", "--steps=2", "--batch=8")) {
+            assertThat(run.status(120)).as(run.text()).isZero();
+            assertThat(run.text()).contains("warning: " + PretrainedModel.MULTILINGUAL, "the cached English encoder");
+        }
+    }
+
+    private Forked startOffline(Path data, String... flags) throws IOException {
+        return Forked.start(
                 folder.resolve(data.getFileName() + ".txt"),
-                environment,
-                new TrainRuns(folder).command("model", data, "--model=auto", List.of(flags)))) {
+                List.of("env", "HF_HUB_OFFLINE=1", "HF_HOME=" + folder, "HF_HUB_CACHE=" + folder),
+                new TrainRuns(folder).command("model", data, "--model=auto", List.of(flags)));
+    }
+
+    private String offline(Path data, String... flags) throws Exception {
+        try (Forked run = startOffline(data, flags)) {
             assertThat(run.status(120)).isNotZero();
             return run.text();
         }

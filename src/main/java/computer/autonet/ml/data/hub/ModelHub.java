@@ -142,6 +142,20 @@ public final class ModelHub {
         return found.isPresent() ? Optional.of(checked(found.get(), file, Long.MAX_VALUE)) : found;
     }
 
+    /** Never asks the Hub. */
+    public boolean hasCachedWeights(String model) {
+        try {
+            return cache(model).hasWeights();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Whether this is a dry run that leaves out downloads which a real run would try. */
+    public boolean postponesDownloads() {
+        return dryRun && !environment.isOffline();
+    }
+
     /** The commit of a model's cached files, if it is known and their folder passes the test. Never asks the Hub. */
     public Optional<String> cachedCommit(String model, Predicate<Path> test) throws IOException {
         HubCache cache = cache(model);
