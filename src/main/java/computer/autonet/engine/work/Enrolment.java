@@ -186,9 +186,9 @@ final class Enrolment {
             if (!member.stake().covers(least) && toldTooLow.compareAndSet(false, true)) {
                 context.tell(new WorkEvent.StakeTooLow(member.stake(), least));
             }
-            IdleReason.of(project, new MemberKey(context.role(), context.me()), member, law)
-                    .filter(this::isNewReason)
-                    .ifPresent(why -> context.tell(new WorkEvent.Idle(context.project(), why)));
+            IdleReason.of(context.project(), project, new MemberKey(context.role(), context.me()), member, law)
+                    .filter(idle -> isNewReason(idle.why()))
+                    .ifPresent(context::tell);
         });
     }
 

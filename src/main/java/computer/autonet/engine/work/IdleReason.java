@@ -1,5 +1,7 @@
 package computer.autonet.engine.work;
 
+import computer.autonet.base.ProcessId;
+import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
@@ -13,24 +15,26 @@ import java.util.Optional;
 final class IdleReason {
     private IdleReason() {}
 
-    static Optional<String> of(ProjectState.Founded project, MemberKey who, Member member, Law law) {
+    static Optional<WorkEvent.Idle> of(
+            ProcessId id, ProjectState.Founded project, MemberKey who, Member member, Law law) {
         var staffing = new ProjectStaffing(project);
         Optional<String> obstacle = staffing.obstacle(who, member.owner());
         if (obstacle.isPresent()) {
-            return obstacle;
+            return Optional.of(new WorkEvent.Idle(id, obstacle.get(), true));
         }
         if (project.awaitsChecks()) {
-            return Optional.of("the project waits for the checks of its last rounds");
+            return Optional.of(new WorkEvent.Idle(id, "the project waits for the checks of its last rounds"));
         }
         if (project.stage() instanceof Stage.Gathering) {
             List<String> missing = staffing.missing(law);
             return missing.isEmpty()
                     ? Optional.empty()
-                    : Optional.of("the project waits for " + String.join(", ", missing));
+                    : Optional.of(new WorkEvent.Idle(id, "the project waits for " + String.join(", ", missing), true));
         }
         return isPassedOver(project.stage(), who)
-                ? Optional.of(
-                        "round " + project.round() + " drew other " + who.role().label() + "s")
+                ? Optional.of(new WorkEvent.Idle(
+                        id,
+                        "round " + project.round() + " drew other " + who.role().label() + "s"))
                 : Optional.empty();
     }
 

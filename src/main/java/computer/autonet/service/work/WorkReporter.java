@@ -3,6 +3,7 @@ package computer.autonet.service.work;
 import computer.autonet.base.Durations;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
+import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
 import computer.autonet.engine.work.training.DutyTimes;
 import computer.autonet.engine.work.training.WorkEvent;
@@ -24,6 +25,9 @@ public final class WorkReporter implements WorkListener {
     private final Map<String, Set<String>> troubles = new ConcurrentHashMap<>();
 
     private final Set<Integer> rounds = new TreeSet<>();
+
+    /** The latest reason printed for each project, which all of a node's participants in it report. */
+    private final Map<ProcessId, String> waits = new LruMap<>(ProjectWork.MAX_PROJECTS);
 
     /** @param acts whether each act is printed, too */
     public WorkReporter(Console console, boolean acts) {
@@ -80,7 +84,7 @@ public final class WorkReporter implements WorkListener {
             return;
         }
         if (event instanceof WorkEvent.Idle e) {
-            if (acts) {
+            if (acts || (e.lasting() && isNewWait(e))) {
                 idle(name, e.project(), e.why());
             }
             return;
@@ -171,6 +175,10 @@ public final class WorkReporter implements WorkListener {
                 "idle",
                 who + " in " + project.hash().brief() + ": " + why,
                 report -> report.with("who", who).with("project", project).with("why", why));
+    }
+
+    private synchronized boolean isNewWait(WorkEvent.Idle idle) {
+        return !idle.why().equals(waits.put(idle.project(), idle.why()));
     }
 
     private void trouble(String who, String what) {

@@ -49,6 +49,21 @@ class WorkReporterTest {
     }
 
     @Test
+    void join10ANodeSaysOnceWhomAProjectLacksAndNothingAboutDraws() {
+        new CommandLine(printing).setOut(new PrintWriter(text)).parseArgs();
+        var reporter = new WorkReporter(new Console(printing.output), false);
+        var project = new ProcessId(Kind.PROJECT, Hash.digest("project"));
+        for (Role role : Role.values()) {
+            reporter.on(WHO, role, new WorkEvent.Idle(project, "the project waits for proposers (0 of 1)", true));
+            reporter.on(WHO, role, new WorkEvent.Idle(project, "round 1 drew others"));
+        }
+        assertThat(text.toString().lines())
+                .singleElement()
+                .asString()
+                .contains(project.hash().brief(), "waits for proposers (0 of 1)");
+    }
+
+    @Test
     void work09ABlobThatASeatGivesUpOnIsNamedWithTheNodesThatWereAsked() {
         new CommandLine(printing).setOut(new PrintWriter(text)).parseArgs();
         BlobId blob = BlobId.of(new byte[1]);

@@ -21,8 +21,16 @@ public sealed interface WorkEvent {
     /** It locks no stake, because no round could draw it (JOIN-06). */
     record Undrawable(ProcessId project, String why) implements WorkEvent {}
 
-    /** It is a member with nothing to do; told when the reason changes (JOIN-10). */
-    record Idle(ProcessId project, String why) implements WorkEvent {}
+    /**
+     * It is a member with nothing to do; told when the reason changes (JOIN-10).
+     *
+     * @param lasting whether that ends only when the project's members change
+     */
+    record Idle(ProcessId project, String why, boolean lasting) implements WorkEvent {
+        public Idle(ProcessId project, String why) {
+            this(project, why, false);
+        }
+    }
 
     /**
      * Its machine is fast enough for the project (WORK-25).
