@@ -5,6 +5,7 @@ import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,10 @@ final class LocalAccess {
     static final String HOST = "127.0.0.1";
 
     private static final String HEADER = "Autonet-Session";
+
+    /** Each start on another port adds a cookie, and browsers send them all. Open pages renew theirs. */
+    private static final Duration COOKIE_LIFE = Duration.ofHours(4);
+
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final String token = newSecret();
@@ -74,7 +79,10 @@ final class LocalAccess {
     /** Checks the signing secret, and returns the header that sets the cookie for reads. */
     HttpHeader requireSigner(HttpRequest request) {
         require(header(request, HEADER), signing);
-        return RawHeader.create("Set-Cookie", cookieName() + "=" + reading + "; Path=/v1; HttpOnly; SameSite=Strict");
+        return RawHeader.create(
+                "Set-Cookie",
+                cookieName() + "=" + reading + "; Max-Age=" + COOKIE_LIFE.toSeconds()
+                        + "; Path=/v1; HttpOnly; SameSite=Strict");
     }
 
     String cookieName() {

@@ -104,6 +104,25 @@ class ConsoleTest {
     }
 
     @Test
+    void http10TwentyTabsLoadAndFollowTheirLog() throws Exception {
+        try (var node = new LiveNode(directory)) {
+            var client =
+                    new NetworkClient(new NodeGateway(node.endpoint, Materializer.createMaterializer(node.system)));
+            ProcessId dao = found(client);
+            HttpBinding binding =
+                    Local.await(HttpBinding.bind(node.system, "127.0.0.1", 0, List.of(), node.endpoint), 60);
+            String address = "http://127.0.0.1:" + binding.address().getPort();
+
+            assertThat(run(
+                            "/console-tabs.mjs",
+                            () -> propose(client, EVE, dao, "Read in tabs"),
+                            address,
+                            dao.toString()))
+                    .isEqualTo("passed\n");
+        }
+    }
+
+    @Test
     void http10AProjectsPagesShowWhoEarnedWhatAndWhyAndThatOfNodesTheLastCertificate() throws Exception {
         try (Forked demo = served("--adversary", "solver:silent")) {
             String address = demo.await("watch it at ", 60).replace("/console/", "");

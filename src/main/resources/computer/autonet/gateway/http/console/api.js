@@ -11,7 +11,7 @@ export async function answer(response) {
   throw new Refusal(`${problem.code ?? response.status}: ${problem.detail}${problem.remedy ? `; ${problem.remedy}` : ''}`);
 }
 
-const query = fields => new URLSearchParams(Object.entries(fields).flatMap(([name, value]) => [value].flat().map(each => [name, String(each)])));
+export const query = fields => new URLSearchParams(Object.entries(fields).flatMap(([name, value]) => [value].flat().map(each => [name, String(each)])));
 
 export async function get(call, fields = {}) {
   return (await answer(await fetch(`/v1/${call}?${query(fields)}`))).json();
@@ -30,14 +30,6 @@ export async function all(call, fields = {}) {
   const problem = events.find(event => event.event === 'problem');
   if (problem) throw new Refusal(JSON.parse(problem.data).detail);
   return events.filter(event => event.data && !event.event).map(event => JSON.parse(event.data));
-}
-
-/** Calls back for each new entry of a log; returns what ends that. */
-export function watch(process, fromSlot, told) {
-  const events = new EventSource(`/v1/Watch?${query({ process, from_slot: fromSlot })}`);
-  // What has no data says only that the node is still there.
-  events.onmessage = event => event.data && told();
-  return () => events.close();
 }
 
 /** How much of a log a page keeps: that of some hundred rounds. */

@@ -1,6 +1,7 @@
 import * as api from './api.js';
 import { el, renew } from './view.js';
 import { pages } from './pages.js';
+import { watch } from './watch.js';
 
 const PAUSE_MILLIS = 500;
 const RETRY_MILLIS = 5000;
@@ -92,7 +93,7 @@ async function show(moved) {
     window.scrollTo(0, 0);
   }
   settled = true;
-  if (content.process) leave = api.watch(content.process, content.entries, soon);
+  if (content.process) leave = watch(content.process, content.entries, soon);
 }
 
 document.getElementById('search').addEventListener('submit', async event => {

@@ -15,6 +15,9 @@ import { el, link, part } from './view.js';
 
 const LINK = /^#\/open\/([0-9a-f]+)$/;
 
+const RENEW_MILLIS = 30 * 60_000;
+const CLOCK_CHECK_MILLIS = 1000;
+
 const DECISIONS = new Map(Object.entries({ proposal: proposalPage, trial: trialPage, constitution: constitutionPage }));
 
 const publicPage = pages.process;
@@ -83,6 +86,17 @@ async function personalPage(id) {
   return { ...page, ...own, body: [el('div', { class: 'reading' }, own.body), el('div', { class: 'raw' }, raw)] };
 }
 
+/** Each call renews the cookie for reads, which lasts some hours. It goes by the clock, because timers stop while a machine sleeps. */
+function keepSession() {
+  let renewed = Date.now();
+  setInterval(() => {
+    if (Date.now() - renewed < RENEW_MILLIS) return;
+    renewed = Date.now();
+    // A console that has ended shows at the page's next read.
+    call('Session').catch(() => {});
+  }, CLOCK_CHECK_MILLIS);
+}
+
 async function start() {
   const [, token] = LINK.exec(location.hash) ?? [];
   if (token || !location.hash) history.replaceState(null, '', '#/waiting');
@@ -93,6 +107,7 @@ async function start() {
   document.querySelector('.home')?.setAttribute('href', '#/waiting');
   const earnings = async () => ({ ...await pages.identity(address), title: 'Your earnings' });
   Object.assign(pages, { waiting, earnings, process: personalPage });
+  keepSession();
   await import('./console.js');
 }
 
