@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * @param server such as {@code http://127.0.0.1:9090}
  */
 record BufCurl(String server) {
-    private static final Path PROGRAM =
+    static final Path PROGRAM =
             Path.of("contracts/node_modules/@bufbuild/buf-linux-x64/bin/buf").toAbsolutePath();
 
     private static final long LIMIT_SECONDS = 60;

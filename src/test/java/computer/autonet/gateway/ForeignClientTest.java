@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import computer.autonet.app.Main;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
@@ -11,6 +12,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.testkit.Forked;
+import computer.autonet.testkit.Subprocess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -121,6 +123,20 @@ class ForeignClientTest {
     }
 
     @Test
+    void gate12ReflectionDescribesTheDetailsOfRefusals() throws Exception {
+        for (BufCurl server : List.of(gateway, operator)) {
+            JsonNode files = server.call(
+                            "grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo",
+                            "{\"fileContainingSymbol\": \"google.rpc.ErrorInfo\"}")
+                    .answer()
+                    .at("/fileDescriptorResponse/fileDescriptorProto");
+            assertThat(FileDescriptorProto.parseFrom(files.path(0).binaryValue())
+                            .getName())
+                    .isEqualTo("google/rpc/error_details.proto");
+        }
+    }
+
+    @Test
     void aTypedQueryIsAnswered() throws Exception {
         JsonNode network = gateway.call(GATEWAY + "GetNetwork", "{}").answer();
         assertThat(network.get("name").asText()).isEqualTo("foreign");
@@ -185,6 +201,31 @@ class ForeignClientTest {
         credited(Hash.digest("payee"), "7000000000000000");
     }
 
+    /** Where grpcurl is not installed, a shell function passes the same calls to buf. */
+    @Test
+    void theManualsPaymentWorks() throws Exception {
+        String page = Files.readString(Path.of("docs/api.md"));
+        String example = page.substring(page.indexOf("TOKEN="), page.indexOf("```", page.indexOf("TOKEN=")))
+                .replace("data/", folder.resolve("data") + "/")
+                .replace("127.0.0.1:9090", gateway.server().replace("http://", ""))
+                .replace("127.0.0.1:9091", operator.server().replace("http://", ""));
+        String standIn = """
+                command -v grpcurl >/dev/null || grpcurl() {
+                  header='x-nothing: 1' data={}
+                  while [ $# -gt 2 ]; do
+                    case $1 in -H) header=$2; shift ;; -d) data=$2; shift ;; esac
+                    shift
+                  done
+                  [ "$data" != @ ] || data=@-
+                  "$0" curl --protocol grpc --http2-prior-knowledge -H "$header" -d "$data" "http://$1/$2"
+                }
+                """;
+
+        assertThat(Subprocess.output(List.of("sh", "-ec", standIn + example, BufCurl.PROGRAM.toString())))
+                .contains("\"proposer\"", "\"receipt\"");
+        awaitBalance(base64(Hash.ofHex("0".repeat(62) + "ff").bytes()), "1500000000000000000");
+    }
+
     private static String base64(Bytes bytes) {
         return Base64.getEncoder().encodeToString(bytes.toArray());
     }
@@ -200,6 +241,10 @@ class ForeignClientTest {
                         .get("entry")
                         .asText())
                 .isNotBlank();
+        awaitBalance(owner, amount);
+    }
+
+    private static void awaitBalance(String owner, String amount) throws Exception {
         String balance = "{\"owner\": \"" + owner + "\"}";
         JsonNode head = gateway.call(GATEWAY + "GetAccount", balance).answer().get("head");
         gateway.first(GATEWAY + "Watch", "{\"process\": " + head.get("process") + "}");
