@@ -21,5 +21,11 @@ jobs:
         with:
           distribution: temurin
           java-version: '17'
+      # The chart's tests install helm and kubectl with it.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      # Some tests run as an unprivileged user, who must reach the checkout.
+      - run: chmod o+x "$HOME"
       # .ci/run installs system packages only as root. HOME must be root's, because Java looks for the tests' tools there.
       - run: sudo --set-home env CI=true "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
