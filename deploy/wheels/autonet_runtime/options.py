@@ -1,9 +1,10 @@
 """Applies the table deploy/jvm-options, whose first lines describe its format."""
 
+import math
 import os
 import re
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
 from pathlib import Path
 
@@ -64,36 +65,58 @@ class Options:
                 self.facts.add(f"@tier{tier}")
             case "heap":
                 self._choose_heap(self.environment.get("AUTONET_HEAP") or " ".join(values))
+            case "cores":
+                self._choose_cores()
             case _:
                 raise ValueError(f"jvm-options has the unknown action {action}")
 
+    def _choose_cores(self) -> None:
+        given = " ".join(self.environment.get(name, "") for name in ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"))
+        if sys.platform == "linux" and "ActiveProcessorCount" not in given and (limit := cpu_limit()):
+            self.flags.append(f"-XX:ActiveProcessorCount={min(limit, len(os.sched_getaffinity(0)))}")
+
     def _choose_heap(self, heap: str) -> None:
+        limit = memory_limit()
         if share := re.fullmatch(r"([1-9]\d?)%( \d+)?", heap):
-            memory = memory_limit()
-            if memory is None:
+            machine = _read("/proc/meminfo").split()
+            if not machine:
                 self.facts.add("@unknown-memory")
                 return
+            memory = min(int(machine[1]) >> 10, limit or sys.maxsize)
             margin = int(share[2] or 0)
             heap = f"{max(margin, min(memory * int(share[1]) // 100, memory - margin, MAX_HEAP_MEBIBYTES))}m"
+        # The kernel kills a process at its limit without a message, so a default heap leaves a quarter for the rest.
+        if limit and not self.environment.get("AUTONET_HEAP"):
+            mebibytes = int(heap[:-1]) * (1024 if heap.endswith("g") else 1)
+            heap = heap if mebibytes <= limit * 3 // 4 else f"{limit * 3 // 4}m"
         self.flags.append(f"-Xmx{heap}")
         if re.fullmatch(LARGE_HEAP, heap):
             self.facts.add("@large-heap")
 
 
 def memory_limit() -> int | None:
-    """MiB of the machine, or the lowest limit of this control group and its parents. None without /proc."""
-    machine = _read("/proc/meminfo").split()
-    if not machine:
-        return None
-    limits = [int(machine[1]) >> 10]
+    """The lowest limit of this control group and its parents, in MiB."""
+    files = (f"{group}/{name}" for group in _groups("memory") for name in ("memory.max", "memory.limit_in_bytes"))
+    return min((int(limit) >> 20 for file in files if (limit := _read(file).strip()).isdigit()), default=None)
+
+
+def cpu_limit() -> int | None:
+    """The same for CPU time, in cores and rounded up."""
+    limits = []
+    for group in _groups("cpu"):
+        text = " ".join(_read(f"{group}/cpu.{name}") for name in ("max", "cfs_quota_us", "cfs_period_us"))
+        if quota := re.fullmatch(r"\s*(\d+)\s+(\d+)\s*", text):
+            limits.append(math.ceil(int(quota[1]) / int(quota[2])))
+    return min(limits, default=None)
+
+
+def _groups(controller: str) -> Iterator[str]:
+    """The folders of this process's control groups and their parents, of version 2 or 1."""
     for line in _read("/proc/self/cgroup").splitlines():
         _, controllers, group = line.split(":", 2)
-        if not controllers or "memory" in controllers.split(","):
-            root, file = ("/memory", "memory.limit_in_bytes") if controllers else ("", "memory.max")
-            for each in (Path(group), *Path(group).parents):
-                if (limit := _read(f"/sys/fs/cgroup{root}{each}/{file}").strip()).isdigit():
-                    limits.append(int(limit) >> 20)
-    return min(limits)
+        if not controllers or controller in controllers.split(","):
+            root = f"/sys/fs/cgroup/{controller}" if controllers else "/sys/fs/cgroup"
+            yield from (f"{root}{each}".rstrip("/") for each in (Path(group), *Path(group).parents))
 
 
 def _read(path: str) -> str:

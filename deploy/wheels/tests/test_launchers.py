@@ -94,7 +94,8 @@ class Launchers(unittest.TestCase):
             lines = self.start(*launcher, *words, AUTONET_PLUGINS=self.root, MALLOC_ARENA_MAX="5", AUTONET_HEAP="8g")
             main = lines.index("computer.autonet.app.Main")
             self.assertEqual(lines[main + 1 :][: len(words)], words)
-            return sorted(line for line in lines if not line.startswith(("-Dautonet.command", "-Djava.awt")))
+            own = ("-Dautonet.command", "-Djava.awt", "archiving classes")
+            return sorted(line for line in lines if not line.startswith(own))
 
         for words in (["train", "my *.csv", "--label=płeć", "", "$(x)"], ["serve"], ["--pipe=1", "--engine=djl"]):
             self.assertEqual(started(self.shell, words), started(self.python, words))
@@ -134,11 +135,36 @@ class Launchers(unittest.TestCase):
         files |= {"/sys/fs/cgroup/a/b/memory.max": "max", "/sys/fs/cgroup/a/memory.max": "8589934592\n"}
         with mock.patch.object(options, "_read", lambda path: files.get(path, "")):
             self.assertIn("-Xmx6144m", options.Options(TABLE.read_text(), ["train"], 17, {}).flags)
-            for limit, heap in [(2, 2), (3, 2), (6, 4), (16, 12)]:
+            for limit, heap in [(2, 1536), (3, 2048), (6, 4096), (16, 12288)]:
                 files["/sys/fs/cgroup/a/memory.max"] = str(limit << 30)
-                self.assertIn(f"-Xmx{heap << 10}m", options.Options(TABLE.read_text(), ["node"], 17, {}).flags)
+                self.assertIn(f"-Xmx{heap}m", options.Options(TABLE.read_text(), ["node"], 17, {}).flags)
             files.clear()
             self.assertIn("-XX:MaxRAMPercentage=75", options.Options(TABLE.read_text(), ["train"], 17, {}).flags)
+
+    def test_both_read_a_containers_limits_alike(self):
+        cores = len(os.sched_getaffinity(0))
+        version_1 = {"cpu/cpu.cfs_quota_us": "50000", "cpu/cpu.cfs_period_us": "100000"}
+        cases = [
+            ("0::/a/b", {"a/b/cpu.max": "max 100000", "a/cpu.max": "100000 100000"}, {}, [1, "2g"]),
+            ("0::/", {"cpu.max": "150000 100000", "memory.max": 1 << 30}, {}, [min(2, cores), "768m"]),
+            ("0::/", {"cpu.max": "900000000 100000", "memory.max": 1 << 30}, {"AUTONET_HEAP": "1g"}, [cores, "1g"]),
+            ("0::/", {"cpu.max": "100000 100000"}, {"JAVA_TOOL_OPTIONS": "-XX:ActiveProcessorCount=3"}, ["2g"]),
+            ("3:cpu,cpuacct:/docker/x", version_1, {}, [1, "2g"]),
+            ("3:cpu,cpuacct:/", version_1 | {"cpu/cpu.cfs_quota_us": "-1"}, {}, ["2g"]),
+        ]
+        script = (CHECKOUT / "autonet").read_text()
+        for index, (group, limits, variables, expected) in enumerate(cases):
+            root = self.home / str(index)
+            self.write(f"{index}/proc/self/cgroup", group + "\n")
+            for name, limit in limits.items():
+                self.write(f"{index}/sys/fs/cgroup/{name}", f"{limit}\n")
+            self.write("autonet", re.sub("/proc/self/cgroup|/sys/fs/cgroup", f'"{root}"\\g<0>', script))
+            printed = self.start(*self.shell, "--jvm-options", "status", status=0, **variables)
+            with mock.patch.object(options, "_read", lambda path, root=root, read=options._read: read(f"{root}{path}")):
+                chosen = options.Options(TABLE.read_text(), ["status"], 17, variables).flags
+            for flags in (printed, chosen):
+                found = re.findall(r"(?:ActiveProcessorCount=|-Xmx)(\w+)", " ".join(flags))
+                self.assertEqual(found, list(map(str, expected)), limits)
 
     def test_a_missing_wheel_or_plugin_folder_is_named(self):
         self.assertRegex(

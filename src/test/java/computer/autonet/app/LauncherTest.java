@@ -150,7 +150,7 @@ class LauncherTest {
 
     @Test
     void aNodesHeapExceedsTwoGibibytesOnlyIfAsMuchStaysFree() throws Exception {
-        for (var heap : Map.of(2L, 2048, 3L, 2048, 6L, 4096, 16L, 12288).entrySet()) {
+        for (var heap : Map.of(2L, 1536, 3L, 2048, 6L, 4096, 16L, 12288).entrySet()) {
             assertThat(heapFlags("node", "", "0::/", Map.of("memory.max", Long.toString(heap.getKey() << 30))))
                     .startsWith("-Xmx" + heap.getValue() + "m");
         }
