@@ -17,7 +17,6 @@ import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.ml.inference.MarketModelLoader;
-import computer.autonet.port.file.FileAccess;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.Pieces;
@@ -34,7 +33,7 @@ import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Patience;
-import computer.autonet.testkit.Subprocess;
+import computer.autonet.testkit.SdkScript;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -82,11 +81,12 @@ class BatchNetworkTest {
         terminal.close();
     }
 
+    /** Distinct texts with three vectors, because the model reads every number as the same unknown token. */
     private Path texts(int count) throws IOException {
         return Files.write(
                 home.resolve("texts.txt"),
                 IntStream.range(0, count)
-                        .mapToObj(i -> List.of("good", "bad", "good bad").get(i % 7 % 3))
+                        .mapToObj(i -> List.of("good", "bad", "good bad").get(i % 7 % 3) + " " + i)
                         .toList());
     }
 
@@ -190,32 +190,14 @@ class BatchNetworkTest {
     }
 
     private Path buyFromPython() throws Exception {
-        Path launcher = Files.writeString(
-                home.resolve("launcher"),
-                "#!/bin/sh\nexec '%s/bin/java' -XX:TieredStopAtLevel=1 -cp '%s' %s \"$@\"\n"
-                        .formatted(
-                                System.getProperty("java.home"),
-                                System.getProperty("java.class.path"),
-                                Main.class.getName()));
-        FileAccess.makePrivate(launcher, true);
         String script = """
                 import autonet, sys
                 result = autonet.infer("texts.txt", model="base", out="python.csv", budget=1, as_="owner", journal="jobs",
                     keystore="net/owner.p12", password=open("net/owner.password").read().strip(),
-                    gateway=sys.argv[1], program=sys.argv[2], progress=print)
+                    gateway=sys.argv[1], progress=print)
                 print("cost", result["cost"])
                 """;
-        assertThat(Subprocess.output(List.of(
-                        "env",
-                        "--chdir=" + home,
-                        "PYTHONPATH=" + Path.of("sdk/python/src").toAbsolutePath(),
-                        "python3",
-                        "-B",
-                        "-c",
-                        script,
-                        gateway,
-                        launcher.toString())))
-                .contains("the providers read the rows", "cost 0.0001");
+        assertThat(SdkScript.run(home, script, gateway)).contains("the providers read the rows", "cost 0.0001");
         return home.resolve("python.csv");
     }
 

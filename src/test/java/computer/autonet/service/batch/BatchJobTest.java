@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,21 +63,17 @@ class BatchJobTest {
 
     private List<String> runUntil(String message, Session session, MarketClient market) {
         List<String> said = new ArrayList<>();
-        var purchase = new BatchPurchase(session, order(Optional.of(market.id().toString())), line -> {
-            said.add(line);
-            if (line.startsWith(message)) {
-                throw new IllegalStateException("stopped");
-            }
-        });
-        try (var rows = new RowSpool()) {
-            rows.add(new BatchRow(Bytes.EMPTY, 1, 0, Bytes.EMPTY));
-            assertThatThrownBy(() -> purchase.buy(WORK, rows, results -> {})).hasMessage("stopped");
-        }
+        assertThatThrownBy(() -> buy(session, market, line -> {
+                    said.add(line);
+                    if (line.startsWith(message)) {
+                        throw new IllegalStateException("stopped");
+                    }
+                }))
+                .hasMessage("stopped");
         return said;
     }
 
-    @Test
-    void batch08AJobClosesATabWhoseNumberItNeverRecordedAndNoOther() {
+    private static Session connect() {
         var network = new VirtualNetwork(new Genesis(
                 "tabs",
                 KnownVersions.latest(),
@@ -85,8 +82,57 @@ class BatchJobTest {
                 Tables.empty(),
                 LocalMarket.key("treasury").identity(),
                 List.of()));
-        try (var session = new Session(
-                network.gateway(), new HostPort("127.0.0.1", 1), Duration.ofMinutes(1), network.clock, () -> {})) {
+        return new Session(
+                network.gateway(), new HostPort("127.0.0.1", 1), Duration.ofMinutes(1), network.clock, () -> {});
+    }
+
+    private void buy(Session session, MarketClient market, Consumer<String> progress) {
+        try (var rows = new RowSpool()) {
+            rows.add(new BatchRow(Bytes.EMPTY, 1, 0, Bytes.EMPTY));
+            new BatchPurchase(session, order(Optional.of(market.id().toString())), progress)
+                    .buy(WORK, rows, results -> {});
+        }
+    }
+
+    @Test
+    void batch08AnInterruptReturnsTheBudget() {
+        try (Session session = connect()) {
+            MarketClient market = new JobMarkets(session, order(Optional.empty()), WORK).create();
+            List<String> said = new ArrayList<>();
+
+            assertThatThrownBy(() -> buy(session, market, line -> {
+                        // The library's listener fails on an interrupted thread.
+                        assertThat(Thread.currentThread().isInterrupted()).isFalse();
+                        said.add(line);
+                        if (line.equals("waiting for providers")) {
+                            Thread.currentThread().interrupt();
+                        }
+                    }))
+                    .hasMessageStartingWith("INTERRUPTED");
+
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(said).endsWith("closed the tab; 400 ATN returned");
+            assertThat(market.state().tabs()).isEmpty();
+        }
+    }
+
+    @Test
+    void batch08ALackOfFundsNamesTheOpenTabs() {
+        try (Session session = connect()) {
+            MarketClient market = new JobMarkets(session, order(Optional.empty()), WORK).create();
+            MarketBuyer.open(market, BUYER, Amount.ofTokens(700)).detach();
+
+            assertThatThrownBy(() -> buy(session, market, line -> {}))
+                    .hasMessageContainingAll(
+                            "INSUFFICIENT_FUNDS",
+                            "your open tabs hold 700 ATN at " + market.id().brief(),
+                            "run market close " + market.id().brief() + ", or add ");
+        }
+    }
+
+    @Test
+    void batch08AJobClosesATabWhoseNumberItNeverRecordedAndNoOther() {
+        try (Session session = connect()) {
             MarketClient market = new JobMarkets(session, order(Optional.empty()), WORK).create();
             try (MarketBuyer other = MarketBuyer.open(market, BUYER, BUDGET)) {
                 runUntil("locked", session, market);

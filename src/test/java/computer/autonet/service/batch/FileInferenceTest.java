@@ -12,6 +12,9 @@ import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.training.ModelFiles;
+import computer.autonet.port.training.Quantization;
+import computer.autonet.service.serve.PredictionOutput;
 import computer.autonet.terminal.Report;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.TinyLlama;
@@ -25,6 +28,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -172,6 +177,112 @@ class FileInferenceTest {
                         "warning: in 5 of 9 inputs (lines 2, 3, 4, ...), the input is too long; its row in the result has the error",
                         "warning: in 1 of 9 inputs (a.png), the input cannot be read; its row in the result has the error");
         assertThat(counts.addTo(new Report()).json()).isEqualTo("{\"unreadableInputs\":1,\"overlongInputs\":5}");
+    }
+
+    private JsonNode predictWithCache(Path model, List<String> lines, Object... flags) throws IOException {
+        Path input = Files.write(folder.resolve("input.csv"), lines);
+        Path plain = folder.resolve("plain.csv");
+        Path cached = folder.resolve("cached.csv");
+        JsonNode expected = LocalModels.predict(
+                Stream.concat(Stream.of(model, input, "--out", plain, "--no-cache"), Stream.of(flags))
+                        .toArray());
+        JsonNode report = LocalModels.predict(Stream.concat(
+                        Stream.of(
+                                model, input, "--out", cached, "--cache-gib=1", "--cache-dir", folder.resolve("kept")),
+                        Stream.of(flags))
+                .toArray());
+        assertThat(cached).hasSameBinaryContentAs(plain);
+        expected.forEachEntry((key, value) -> {
+            if (!List.of("file", "duplicates").contains(key)) {
+                assertThat(report.get(key)).as(key).isEqualTo(value);
+            }
+        });
+        return report;
+    }
+
+    @Test
+    void batch12ASampledPromptIsReusedOnlyInItsRowAndAGreedyOneAnywhere() throws IOException {
+        Path model = TinyLlama.write(folder.resolve("llama"));
+        List<String> first = List.of("prompt", "Hi", "Ho", "Hi");
+        List<String> moved = List.of("prompt", "Hi", "Hu", "Ho", "Hi");
+
+        assertThat(predictWithCache(model, first, "--max-tokens=4").has("duplicates"))
+                .isFalse();
+        assertThat(predictWithCache(model, moved, "--max-tokens=4")
+                        .path("reused")
+                        .asInt())
+                .isEqualTo(1);
+        assertThat(predictWithCache(model, moved, "--max-tokens=5").has("reused"))
+                .isFalse();
+        assertThat(predictWithCache(model, first, "--max-tokens=4", "--temperature=0")
+                        .path("duplicates")
+                        .asInt())
+                .isEqualTo(1);
+        assertThat(predictWithCache(model, moved, "--max-tokens=4", "--temperature=0", "--seed=9")
+                        .path("reused")
+                        .asInt())
+                .isEqualTo(3);
+    }
+
+    @Test
+    void batch13ATrainedTextModelReusesAnswersAndReportsAsBefore() throws IOException {
+        List<String> lines = List.of(("text,y\n" + "good,up\nbad,down\ngood bad,up\n".repeat(8)).split("\n", -1));
+        Path model = folder.resolve("model");
+        ModelFolder.write(
+                model,
+                LocalModels.train(
+                        Files.write(folder.resolve("train.csv"), lines),
+                        LocalModels.TEXT,
+                        Optional.of(LocalModels.tinyEncoder(folder.resolve("encoder")))),
+                LocalModels.CARD);
+
+        predictWithCache(model, lines.subList(0, 3), "--probabilities");
+
+        assertThat(predictWithCache(model, lines, "--keep=y").path("reused").asInt())
+                .isEqualTo(16);
+    }
+
+    @Test
+    void batch13ALocalRunThatDiesContinuesAfterItsLastPiece() throws IOException {
+        Path input = Files.write(
+                folder.resolve("texts.txt"),
+                IntStream.range(0, 300).mapToObj(i -> "good " + i).toList());
+        JobModel base =
+                JobModel.local(LocalModels.tinyEncoder(folder.resolve("encoder")), Quantization.NONE, 1, line -> {});
+        var computed = new AtomicInteger();
+        var dies = new AtomicBoolean(true);
+        MarketModel honest = base.local().get();
+        MarketModel counting = (request, units, cancelled) -> {
+            if (dies.get() && units < 128) {
+                throw new IllegalStateException("killed");
+            }
+            computed.addAndGet(units);
+            return honest.answer(request, units, cancelled);
+        };
+        var job = new FileInference(
+                new JobModel(
+                        base.definition(),
+                        base.id(),
+                        0,
+                        base.function(),
+                        false,
+                        true,
+                        base.preprocessing(),
+                        () -> counting),
+                new FileRequest(
+                        ModelFiles.InputFile.of(input),
+                        new PredictionOutput(Optional.of(folder.resolve("out.npy")), false, true, false),
+                        false,
+                        PromptSettings.DEFAULTS,
+                        Optional.empty()),
+                line -> {});
+        CacheSettings cache = CacheSettings.DEFAULTS.in(folder.resolve("kept")).limitedTo(1);
+
+        assertThatThrownBy(() -> job.runHere(cache)).hasMessageContaining("killed");
+        dies.set(false);
+
+        assertThat(job.runHere(cache).json()).contains("\"reused\":256");
+        assertThat(computed).hasValue(300);
     }
 
     @Test
