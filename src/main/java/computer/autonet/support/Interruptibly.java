@@ -21,4 +21,16 @@ public final class Interruptibly {
             throw new CancellationException("interrupted");
         }
     }
+
+    /** Runs cleanup that an earlier interrupt must not stop. The interrupt is set again afterwards. */
+    public static void deferring(Runnable work) {
+        boolean interrupted = Thread.interrupted();
+        try {
+            work.run();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
 }

@@ -61,7 +61,7 @@ record DataTools(AgentRoot root) {
     private static final ToolParameter MODEL = text("model", "Path of a model's folder.");
     private static final ToolParameter OUT = text(
             "out",
-            "Path of a new CSV file for all predictions. Without it, you get at most the first "
+            "Path of a new file for all predictions: CSV, .parquet, .npy or .jsonl. Without it, you get at most the first "
                     + ResultLimit.MAX_PREDICTIONS + ".");
     private static final List<ToolParameter> PREDICTING = Stream.concat(
                     Stream.of(

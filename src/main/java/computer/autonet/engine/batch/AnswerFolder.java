@@ -75,6 +75,15 @@ public record AnswerFolder(Path path, long maxBytes) {
         var unused = file.toFile().setLastModified(System.currentTimeMillis());
     }
 
+    /** Deletes the expired files of a folder that this job does not use. */
+    public void expire() {
+        try {
+            disabled().sweep();
+        } catch (IOException unreadable) {
+            // A job that uses the folder reports that.
+        }
+    }
+
     /** Deletes expired files, and the least recently used beyond the limit. A disabled folder only expires. */
     void sweep() throws IOException {
         List<Stored> files = list(HEX.repeat(32) + "*.{answers,court}").stream()

@@ -12,6 +12,7 @@ import computer.autonet.engine.batch.RowIdentity;
 import computer.autonet.engine.batch.RowPlan;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
+import computer.autonet.support.Interruptibly;
 import computer.autonet.terminal.Report;
 import java.util.Collections;
 import java.util.Iterator;
@@ -117,27 +118,27 @@ final class BatchJob implements AutoCloseable {
 
     @Override
     public void close() {
-        boolean interrupted = Thread.interrupted();
+        Interruptibly.deferring(this::release);
+    }
+
+    private void release() {
         RowPlan last = plan;
         AnswerCache answers = cache;
         try (stopping;
                 answers;
                 last) {
-            if (folder != null && tab != null) {
-                closeJournal(folder, tab);
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
+            if (folder != null) {
+                closeJournal(folder);
             }
         }
     }
 
-    private void closeJournal(JournalFolder own, TabPurchase bought) {
+    private void closeJournal(JournalFolder own) {
         BatchJournal journal = own.journal();
         boolean needed = !delivered && journal.hasPurchases();
-        boolean remembered = bought.policy().hasOneJournal()
-                && (bought.mayHaveTab() || !journal.banned().isEmpty());
+        boolean remembered = tab == null
+                || (tab.policy().hasOneJournal()
+                        && (tab.mayHaveTab() || !journal.banned().isEmpty()));
         own.close(delivered || !(needed || remembered));
         if (needed) {
             progress.accept("the journal has " + Report.count(journal.rows(), "row")

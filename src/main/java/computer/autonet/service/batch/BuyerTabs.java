@@ -15,6 +15,7 @@ import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTab;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.support.Interruptibly;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
 import java.security.SecureRandom;
@@ -131,8 +132,9 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
         } catch (RefusedException e) {
             throw e.is(Code.INSUFFICIENT_FUNDS) ? withOpenTabs(e) : e;
         }
-        progress.accept(
-                "locked " + amount.brief() + " ATN; market close " + market.id().brief() + " returns what is left");
+        // A listener may fail on an interrupted thread, and the caller must learn of the tab to close it.
+        Interruptibly.deferring(() -> progress.accept(
+                "locked " + amount.brief() + " ATN; market close " + market.id().brief() + " returns what is left"));
         return new Funds(tab, amount, true);
     }
 

@@ -19,6 +19,8 @@ public record CacheSettings(Optional<Path> folder, OptionalInt gibibytes) {
     public static final CacheSettings DEFAULTS = new CacheSettings(Optional.empty(), OptionalInt.empty());
 
     private static final String VARIABLE = "AUTONET_ANSWER_CACHE_GIB";
+    private static final String BOUGHT = "bought";
+    private static final String COMPUTED = "computed";
     private static final int DEFAULT_GIBIBYTES = 2;
 
     public CacheSettings {
@@ -44,15 +46,17 @@ public record CacheSettings(Optional<Path> folder, OptionalInt gibibytes) {
     }
 
     AnswerFolder bought(Optional<Path> journals) {
-        return open(journals, "bought");
+        return open(journals, BOUGHT, COMPUTED);
     }
 
     AnswerFolder computed() {
-        return open(Optional.empty(), "computed");
+        return open(Optional.empty(), COMPUTED, BOUGHT);
     }
 
-    private AnswerFolder open(Optional<Path> journals, String name) {
+    /** Old answers of the other kind expire too, so that they do not wait for a job of their own kind. */
+    private AnswerFolder open(Optional<Path> journals, String name, String other) {
         Path root = folder.orElseGet(() -> journals.orElseGet(UserCache::folder).resolve("answers"));
+        new AnswerFolder(root.resolve(other), 0).expire();
         return new AnswerFolder(root.resolve(name), maxBytes());
     }
 

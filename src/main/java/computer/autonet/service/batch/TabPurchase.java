@@ -16,6 +16,7 @@ import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.engine.batch.TabMarket;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.support.Interruptibly;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
@@ -200,17 +201,14 @@ final class TabPurchase {
 
     /** BATCH-08: this also runs after an interrupt. A failure here must hide neither the results nor the job's own error. */
     private void closeQuietly(Runnable closeTabs) {
-        boolean interrupted = Thread.interrupted();
-        try {
-            closeTabs.run();
-            tabsClosed = true;
-        } catch (RuntimeException e) {
-            progress.accept("warning: the tab is still open (" + e.getMessage() + "); run market close "
-                    + market.orElseThrow().id().brief());
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
+        Interruptibly.deferring(() -> {
+            try {
+                closeTabs.run();
+                tabsClosed = true;
+            } catch (RuntimeException e) {
+                progress.accept("warning: the tab is still open (" + e.getMessage() + "); run market close "
+                        + market.orElseThrow().id().brief());
             }
-        }
+        });
     }
 }

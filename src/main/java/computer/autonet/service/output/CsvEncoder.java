@@ -17,10 +17,7 @@ final class CsvEncoder implements RowEncoder {
     CsvEncoder(OutputStream out, ResultSchema schema) throws IOException {
         this.out = out;
         this.schema = schema;
-        out.write(CsvText.line(schema.columns().stream()
-                        .flatMap(ResultSchema::csvNames)
-                        .map(CsvText::text)
-                        .toList())
+        out.write(CsvText.line(schema.header().stream().map(CsvText::text).toList())
                 .getBytes(UTF_8));
     }
 

@@ -16,6 +16,7 @@ public final class ResultSchema {
     private final boolean errors;
     private final List<String> kept;
     private final List<ResultColumn> columns = new ArrayList<>();
+    private final List<String> header = new ArrayList<>();
     private final int answerColumns;
 
     /** A name that is taken gets the prefix {@code answer_}, or {@code input_} if it is a kept column's. */
@@ -35,7 +36,9 @@ public final class ResultSchema {
         } else {
             taken.remove("error");
         }
-        answer().stream().flatMap(ResultSchema::csvNames).forEach(taken::add);
+        columns.stream().flatMap(ResultSchema::csvNames).forEach(header::add);
+        Set<String> inHeader = new HashSet<>(header);
+        kept.forEach(name -> header.add(take(name, "input_", this.kept, inHeader)));
         kept.forEach(name -> columns.add(ResultColumn.text(take(name, "input_", this.kept, taken))));
     }
 
@@ -48,7 +51,7 @@ public final class ResultSchema {
         return name;
     }
 
-    static Stream<String> csvNames(ResultColumn column) {
+    private static Stream<String> csvNames(ResultColumn column) {
         return column.type() == ResultColumn.Type.VECTOR
                 ? IntStream.range(0, column.width()).mapToObj(i -> "e" + i)
                 : Stream.of(column.name());
@@ -56,6 +59,11 @@ public final class ResultSchema {
 
     public List<ResultColumn> columns() {
         return Collections.unmodifiableList(columns);
+    }
+
+    /** The names in CSV, where a vector takes one column for each number. */
+    List<String> header() {
+        return header;
     }
 
     public List<ResultColumn> answer() {

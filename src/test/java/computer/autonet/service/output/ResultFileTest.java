@@ -77,6 +77,20 @@ class ResultFileTest {
         assertThat(numbers).containsExactly(0.1f, -2, Float.NaN, Float.NaN, 3, 4);
     }
 
+    @Test
+    void aKeptColumnIsRenamedOnlyWhereItsNameIsTaken() {
+        var schema = new ResultSchema(
+                false,
+                List.of(ResultColumn.vector("embedding").withWidth(1)),
+                false,
+                List.of("embedding", "e0", "error"));
+
+        assertThat(schema.header()).containsExactly("input", "line", "e0", "embedding", "input_e0", "error");
+        assertThat(schema.columns())
+                .map(ResultColumn::name)
+                .containsExactly("input", "line", "embedding", "input_embedding", "e0", "error");
+    }
+
     @ParameterizedTest
     @CsvSource({"v.jsonl.gz,1", "v.json,1", "V.XLSX,1", "v.npz,1", "v.csv,0", "v.txt,0", "gz,0", "v.parquet,0"})
     void batch10AMisleadingNameGetsAWarning(String name, int warnings) {
