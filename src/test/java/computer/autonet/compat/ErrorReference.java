@@ -43,7 +43,7 @@ final class ErrorReference {
             CHALLENGE_PENDING: The bond is locked, and the court has not answered yet. Do not file again.
             CHARTER_INVALID: A charter has a mistake, which the message names.
             CHECKPOINT_STALE: A worker's checkpoint is too old to verify the current validators.
-            CONFIG_AMBIGUOUS: A warning that a duration without a unit is read as milliseconds.
+            CONFIG_AMBIGUOUS: A warning that says in which unit a duration without one is read.
             CONFIG_IGNORED: A warning that a node's setting or variable has no effect.
             ENVIRONMENT_INVALID: The Lua program that gives tasks and rewards has an error.
             EXAMPLES_MALFORMED: The bytes are not examples in their canonical form.
