@@ -117,7 +117,9 @@ class ConsoleServerTest {
 
             String secret = "Autonet-Session: " + secretIn(send("POST /local/Open", "{}", token));
             assertThat(send("POST /local/Open", "{}", token)).contains("TOKEN_USED");
-            String reading = secretIn(send("POST /local/Session", "{}", secret));
+            String opened = send("POST /local/Session", "{}", secret);
+            assertThat(opened).as("cookies of earlier starts must not pile up").contains("; Max-Age=14400;");
+            String reading = secretIn(opened);
             String cookie = "Cookie: autonet-" + port + "=" + reading;
             assertThat(send("GET /v1/GetNetwork", "", cookie)).contains("\"name\":\"console\"");
             assertThat(send("GET /v1/blobs/" + page.hash().toHex(), "", cookie))
