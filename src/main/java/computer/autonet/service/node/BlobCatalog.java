@@ -12,6 +12,7 @@ import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.port.storage.PrunableBlobs;
 import computer.autonet.port.storage.RetentionTimes;
+import computer.autonet.service.settings.RetentionTime;
 import computer.autonet.support.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ final class BlobCatalog implements AutoCloseable {
 
     BlobCatalog(Config config, Path data, Blobs disk) throws IOException {
         Path folder = data.resolve(FOLDER);
-        this.retention = config.getDuration("autonet.blobs.retention");
+        this.retention = RetentionTime.of(config);
         boolean prunes = retention.toMillis() > 0;
         if (!prunes) {
             discardRetention(data);

@@ -46,6 +46,7 @@ import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.service.log.LogFile;
 import computer.autonet.service.log.LogOptions;
+import computer.autonet.service.settings.RetentionTime;
 import computer.autonet.service.work.ParticipantConfig;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.UserError;
@@ -188,7 +189,7 @@ public final class Node implements AutoCloseable {
                 new ClusterMembers(system, regions, ClusterView::name, this::disk)::list);
         endpoint.limitSigners(config.getInt("autonet.gateway.messages-per-signer"));
         endpoint.allowFreeInference(config.getBoolean("autonet.gateway.free-inference"));
-        Duration retention = config.getDuration("autonet.blobs.retention");
+        Duration retention = RetentionTime.of(config);
         endpoint.announceRetention(() -> ClusterView.longestRetention(
                 retention, Cluster.get(system).state().getAllRoles()));
         this.awareness = new Awareness(this::surroundings);

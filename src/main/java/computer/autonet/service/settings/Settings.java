@@ -102,7 +102,7 @@ public final class Settings {
         if (basis.getBoolean("autonet.cluster.hosts")) {
             roles.add(0, basis.getString("autonet.process.role"));
         }
-        long retention = basis.getDuration("autonet.blobs.retention").toMillis();
+        long retention = RetentionTime.of(basis).toMillis();
         if (retention > 0) {
             roles.add(RETENTION_ROLE + retention);
         }

@@ -28,9 +28,7 @@ public final class SettingsCheck {
     private static final Pattern MILLISECONDS = Pattern.compile("\\d+000");
 
     private static final long MINUTE_MILLIS = 60_000;
-    private static final long HOUR_MILLIS = 3_600_000;
     private static final long HOUR_SECONDS = 3_600;
-    private static final long DAY_SECONDS = 86_400;
 
     /** What a provider reads of a node's settings. */
     private static final Pattern OF_PROVIDERS = Pattern.compile(
@@ -76,10 +74,7 @@ public final class SettingsCheck {
                 .toList();
     }
 
-    /**
-     * Warns of a duration without a unit that is round only if read as seconds. A retention time deletes data, so it is refused in that case,
-     * and otherwise gets the warning.
-     */
+    /** Warns of a retention time without a unit, and of any other such duration that is round only if read as seconds. */
     private static Optional<String> bareDuration(Config config, Setting setting) {
         String text = String.valueOf(config.getAnyRef(setting.path())).strip();
         if (!DURATION.matcher(setting.standardText()).matches()
@@ -87,12 +82,10 @@ public final class SettingsCheck {
             return Optional.empty();
         }
         long number = config.getDuration(setting.path()).toMillis();
-        String cause = setting.path() + " is '" + text + "', which means " + Durations.format(number);
+        boolean deletes = setting.path().equals(RetentionTime.PATH);
+        String cause = setting.path() + " is '" + text + "', which is read as "
+                + Durations.format(deletes ? RetentionTime.of(config).toMillis() : number);
         String remedy = "add a unit, as in " + text + "s or " + text + "ms";
-        boolean deletes = setting.key().equals("blobs.retention");
-        if (deletes && number % DAY_SECONDS == 0 && number % HOUR_MILLIS != 0) {
-            throw new UserError("CONFIG_INVALID", cause, remedy);
-        }
         return deletes || (number % HOUR_SECONDS == 0 && number % MINUTE_MILLIS != 0)
                 ? Optional.of("CONFIG_AMBIGUOUS: " + cause + "; " + remedy)
                 : Optional.empty();

@@ -61,8 +61,6 @@ class SettingsCheckTest {
     @ParameterizedTest
     @CsvSource({
         "overlay.sweep-every = 10, add a unit",
-        "blobs.retention = 2592000, add a unit",
-        "blobs.retention = 8640000, add a unit",
         "overlay.capacity = 50, add a unit",
         "gateway.port = 90.5, whole number",
         "gateway.messages-per-signer = 0.5, whole number",
@@ -158,5 +156,15 @@ class SettingsCheckTest {
                 .singleElement()
                 .asString()
                 .startsWith("CONFIG_AMBIGUOUS");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2592000, 30", "8640000, 100", "2592000000, 30"})
+    void node21ABareRetentionTimeIsReadInTheUnitThatMakesItRound(String number, int days) throws IOException {
+        Config config = load("autonet.blobs.retention = " + number);
+
+        assertThat(RetentionTime.of(config)).hasDays(days);
+        assertThat(config.getStringList("pekko.cluster.roles")).contains(Settings.RETENTION_ROLE + days * 86_400_000L);
+        assertThat(SettingsCheck.ofNode(config, Map.of())).singleElement().asString().startsWith("CONFIG_AMBIGUOUS");
     }
 }
