@@ -2,6 +2,9 @@ package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.Config;
+import computer.autonet.service.settings.Settings;
+import computer.autonet.service.settings.SettingsCheck;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Guide;
 import computer.autonet.testkit.Local;
@@ -10,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,6 +57,15 @@ class OperateTest {
                     .isNotEmpty()
                     .allMatch(line -> line.matches(".* --time-divisor 1\\b.*"));
         }
+    }
+
+    @Test
+    void theSettingsFileForAFurtherNodeLoadsWithoutAWarning() throws IOException {
+        String text = Files.readString(Path.of("docs/operate/servers.md")).split("```(hocon)?\n", -1)[1];
+        Config config = Settings.load(
+                Settings.parseFile(Files.writeString(folder.resolve("d.conf"), text)), Map.of(), Map.of());
+        assertThat(SettingsCheck.ofNode(config, Map.of())).isEmpty();
+        assertThat(config.getString("autonet.journal")).isEqualTo("cassandra");
     }
 
     private String inFolder(String word) {
@@ -122,7 +135,9 @@ class OperateTest {
                     start(arguments);
                     continue;
                 }
-                if (arguments[0].equals("restore")) {
+                if (line.contains("--in-place")) {
+                    stop();
+                } else if (arguments[0].equals("restore")) {
                     loseAll();
                 } else if (!arguments[0].equals("network") && node == null) {
                     start(serve);

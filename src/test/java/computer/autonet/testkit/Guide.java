@@ -26,7 +26,8 @@ public final class Guide {
             "rules.md",
             "retention.md",
             "cassandra.md",
-            "backup.md");
+            "backup.md",
+            "recovery.md");
 
     private final Kubernetes kubernetes;
     private final String namespace;
@@ -46,7 +47,7 @@ public final class Guide {
         this.left = new ArrayList<>(all);
     }
 
-    /** What stands in blocks of code, without what commands print. */
+    /** What stands in blocks of code that name no language, without what commands print. */
     public static List<String> commands() throws IOException {
         Path folder = Path.of("docs", "operate");
         assertThat(folder.toFile().list())
@@ -58,8 +59,10 @@ public final class Guide {
             text.append(Files.readString(folder.resolve(page)));
         }
         List<String> commands = new ArrayList<>();
-        Pattern.compile("(?ms)^ *```\n(.*?)^ *```$").matcher(text).results().forEach(block -> {
-            List<String> lines = block.group(1).lines().map(String::strip).toList();
+        var blocks =
+                Pattern.compile("(?ms)^ *```(\\w*)\n(.*?)^ *```$").matcher(text).results();
+        blocks.filter(block -> block.group(1).isEmpty()).forEach(block -> {
+            List<String> lines = block.group(2).lines().map(String::strip).toList();
             if (lines.get(0).startsWith("$ ")) {
                 lines.stream().filter(line -> line.startsWith("$ ")).forEach(line -> commands.add(line.substring(2)));
             } else {

@@ -125,6 +125,13 @@ public record DatabaseReport(Durability durability, List<String> warnings) {
                             + " give all nodes the same local-datacenter, or set autonet.cassandra.consistency = QUORUM");
         }
         String copies = options.getOrDefault(simple ? "replication_factor" : expected.datacenter(), "0");
+        if (!copies.matches("[01]") && expected.consistency().matches("(LOCAL_)?ONE|ANY")) {
+            return warning(
+                    Durability.SYNCED,
+                    prefix + " has " + copies + " replicas, and with consistency " + expected.consistency()
+                            + " a node can miss and overwrite acknowledged entries;"
+                            + " set autonet.cassandra.consistency = LOCAL_QUORUM");
+        }
         return copies.equals(String.valueOf(expected.copies()))
                 ? SOUND
                 : warning(

@@ -41,10 +41,18 @@ public final class CassandraLog extends CassandraJournal {
     @Override
     public Future<Seq<Try<BoxedUnit>>> asyncWriteMessages(Seq<AtomicWrite> writes) {
         AtomicWrite first = writes.head();
-        return FutureConverters.asScala(index.indexed(
-                first.persistenceId(),
-                first.lowestSequenceNr() == 1,
-                FutureConverters.asJava(super.asyncWriteMessages(writes))));
+        AtomicWrite last = writes.last();
+        CompletionStage<Seq<Try<BoxedUnit>>> written = FutureConverters.asJava(super.asyncWriteMessages(writes))
+                .thenApply(results -> {
+                    if (results.forall(Try::isSuccess)) {
+                        index.confirmed(new JournalPosition.LastWrite(
+                                last.persistenceId(),
+                                last.highestSequenceNr(),
+                                last.payload().last().writerUuid()));
+                    }
+                    return results;
+                });
+        return FutureConverters.asScala(index.indexed(first.persistenceId(), first.lowestSequenceNr() == 1, written));
     }
 
     /** A recovery indexes its log, because the previous writer may have died between an event and its index rows. */

@@ -59,6 +59,7 @@ public final class CassandraLogIndex implements LogIndex {
     private final KeyspaceTable changes;
     private final InstantSource clock;
     private final ChangeMarks marks;
+    private volatile Optional<JournalPosition.LastWrite> lastWrite = Optional.empty();
     private CompletableFuture<Optional<Long>> building = CompletableFuture.completedFuture(Optional.empty());
 
     CassandraLogIndex(ExtendedActorSystem system, CassandraReadJournal journal, InstantSource clock) {
@@ -115,7 +116,18 @@ public final class CassandraLogIndex implements LogIndex {
         return marks.marked(id, unlisted ? write.thenCombine(register(id), (result, row) -> result) : write);
     }
 
-    private static boolean isCovered(String id) {
+    /** Remembers a write that the database has confirmed. Cluster sharding deletes its own events, so those do not count. */
+    void confirmed(JournalPosition.LastWrite write) {
+        if (isCovered(write.log())) {
+            lastWrite = Optional.of(write);
+        }
+    }
+
+    Optional<JournalPosition.LastWrite> lastWrite() {
+        return lastWrite;
+    }
+
+    static boolean isCovered(String id) {
         return id.indexOf('|') > 0;
     }
 

@@ -6,6 +6,9 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.typesafe.config.Config;
 import computer.autonet.adapter.cassandra.JournalSession;
 import computer.autonet.adapter.cassandra.KeyspaceTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -64,11 +67,31 @@ public final class CassandraNetwork implements RestoreMark {
     }
 
     /** Returns the value that the row has afterwards. */
-    private CompletionStage<String> putIfAbsent(String key, String value) {
+    CompletionStage<String> putIfAbsent(String key, String value) {
         return execute("INSERT INTO " + table.name() + " (key, id) VALUES (?, ?) IF NOT EXISTS", key, value)
                 .thenApply(answer -> answer.wasApplied()
                         ? value
                         : String.valueOf(Objects.requireNonNull(answer.one()).getString("id")));
+    }
+
+    /** By transactions, like {@link #putIfAbsent}: the timestamp of a plain write could be older than that of the row. */
+    CompletionStage<Void> put(String key, String value) {
+        return putIfAbsent(key, value)
+                .thenCompose(
+                        any -> execute("UPDATE " + table.name() + " SET id = ? WHERE key = ? IF EXISTS", value, key))
+                .thenAccept(written -> {});
+    }
+
+    /** The values of those keys that have a row. */
+    CompletionStage<Map<String, String>> get(List<String> keys) {
+        return execute("SELECT key, id FROM " + table.name() + " WHERE key IN ?", keys)
+                .thenApply(found -> {
+                    Map<String, String> values = new HashMap<>();
+                    found.currentPage()
+                            .forEach(row ->
+                                    values.put(String.valueOf(row.getString(0)), String.valueOf(row.getString(1))));
+                    return values;
+                });
     }
 
     @Override

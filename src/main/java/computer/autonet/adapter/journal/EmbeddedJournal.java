@@ -70,6 +70,13 @@ public final class EmbeddedJournal implements Extension {
                 directory(system.classicSystem().settings().config().getConfig(PLUGIN)));
     }
 
+    /** The label and heartbeat of the journal, which this opens. */
+    public static JournalHeartbeats heartbeats(ClassicActorSystemProvider system) throws IOException {
+        open(system);
+        return new EmbeddedHeartbeats(
+                directory(system.classicSystem().settings().config().getConfig(PLUGIN)));
+    }
+
     private static Path directory(Config plugin) {
         return Path.of(plugin.getString("dir")).toAbsolutePath().normalize();
     }

@@ -6,6 +6,7 @@ import computer.autonet.port.file.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The file in a journal's directory that names the network whose processes it holds (JRN-13). */
 final class NetworkMark {
@@ -26,13 +27,14 @@ final class NetworkMark {
         check(directory, networkId);
     }
 
+    static Optional<String> read(Path directory) throws IOException {
+        Path mark = directory.resolve(FILE);
+        return Files.exists(mark) ? Optional.of(Files.readString(mark, US_ASCII).strip()) : Optional.empty();
+    }
+
     /** @throws JournalException if the directory is marked for another network */
     static void check(Path directory, String networkId) throws IOException {
-        Path mark = directory.resolve(FILE);
-        if (!Files.exists(mark)) {
-            return;
-        }
-        String marked = Files.readString(mark, US_ASCII).strip();
+        String marked = read(directory).orElse(networkId);
         if (!marked.equals(networkId)) {
             throw new JournalException(
                     JournalException.Reason.OTHER_NETWORK, refusal("" + directory, marked, networkId));

@@ -10,21 +10,21 @@ import java.util.function.LongSupplier;
  * of Linux stands still while a machine is suspended; the wall clock does not, but may be set back. A jump of the wall clock
  * forward ends a lease early, which is safe (LEASE-04).
  */
-final class SteadyClock {
+public final class SteadyClock {
     private final LongSupplier monotonic;
     private final InstantSource wall;
     private long lastMonotonic;
     private Instant lastWall;
     private long elapsed;
 
-    SteadyClock(LongSupplier monotonic, InstantSource wall) {
+    public SteadyClock(LongSupplier monotonic, InstantSource wall) {
         this.monotonic = monotonic;
         this.wall = wall;
         this.lastMonotonic = monotonic.getAsLong();
         this.lastWall = wall.instant();
     }
 
-    synchronized long now() {
+    public synchronized long now() {
         long nowMonotonic = monotonic.getAsLong();
         Instant nowWall = wall.instant();
         elapsed += Math.max(nowMonotonic - lastMonotonic, lastWall.until(nowWall, ChronoUnit.NANOS));

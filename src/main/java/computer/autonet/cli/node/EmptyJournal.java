@@ -27,10 +27,13 @@ final class EmptyJournal {
         return restore(output, folder, backup, file);
     }
 
+    static Config settings(@Nullable Path file) {
+        return Settings.load(file == null ? null : Settings.parseFile(file), Map.of(), System.getenv());
+    }
+
     /** @param settings of the node, which name the journal */
     static Report restore(OutputOptions output, Path folder, Backup backup, @Nullable Path settings) {
-        Config config =
-                Settings.load(settings == null ? null : Settings.parseFile(settings), Map.of(), System.getenv());
+        Config config = settings(settings);
         Hash network = backup.genesis().networkId();
         String genesis = config.getString("autonet.genesis");
         if (!genesis.isEmpty() && !NodeCommand.genesis(genesis).networkId().equals(network)) {

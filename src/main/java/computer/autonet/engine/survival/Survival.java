@@ -49,6 +49,12 @@ public final class Survival implements AutoCloseable {
 
         /** For the node's operator: what is wrong, and what to do about it. */
         String sentence() {
+            return good()
+                    ? "journal, processes and disk are healthy again; this node serves"
+                    : "this node does not serve, because " + reasons() + "; it serves again when all is well";
+        }
+
+        private String reasons() {
             List<String> parts = new ArrayList<>();
             if (!journalAnswers) {
                 parts.add("the journal was not read and written within " + ANSWER_SECONDS
@@ -64,10 +70,7 @@ public final class Survival implements AutoCloseable {
                 parts.add("only " + (disk.freeBytes() >> MIB) + " MiB are free on the blob disk: make room for "
                         + (LEAST_FREE_BYTES >> MIB) + " MiB");
             }
-            return parts.isEmpty()
-                    ? "journal, processes and disk are healthy again; this node serves"
-                    : "this node does not serve, because " + String.join("; and ", parts)
-                            + "; it serves again when all is well";
+            return String.join("; and ", parts);
         }
     }
 
@@ -83,8 +86,8 @@ public final class Survival implements AutoCloseable {
     private final Duration every;
     private final Duration diskPatience;
     private final ScheduledExecutorService pace;
-    /** Why the journal or the processes did not answer; touched by looks only. */
-    private String trouble = "";
+    /** Why the journal or the processes did not answer; written by looks only. */
+    private volatile String trouble = "";
 
     /** The last question to the disk; touched by looks only. */
     private Future<Disk> diskAnswer = CompletableFuture.completedFuture(ASSUMED.disk());
@@ -139,6 +142,14 @@ public final class Survival implements AutoCloseable {
 
     public Health health() {
         return last;
+    }
+
+    /** What the last look found wrong, if anything. */
+    public Optional<String> problem() {
+        Health now = last;
+        return now.good()
+                ? Optional.empty()
+                : Optional.of(now.reasons() + (now.processesAnswer() ? "" : " (" + trouble + ")"));
     }
 
     /** The disk, if the last look has found it. */

@@ -84,6 +84,12 @@ final class ReadLog {
                 .map(found -> new Found(found.sequenceNr(), ((JournalRecord.Entry) found.event()).stored()));
     }
 
+    /** The whole log up to now, with its acknowledgements. */
+    Source<JournalRecord, NotUsed> records(ProcessId id) {
+        return events.currentEventsByPersistenceId(persistenceId(id), 1, Long.MAX_VALUE)
+                .map(found -> (JournalRecord) found.event());
+    }
+
     /** The entries recorded up to now from a slot on, and some before it. */
     Source<Found, NotUsed> including(ProcessId id, long slot) {
         // The entry before it shows that the place is right, also where the log has not grown.
@@ -231,7 +237,7 @@ final class ReadLog {
     }
 
     /** Other ids are the sharding's own. */
-    private static Optional<ProcessId> processId(String persistenceId) {
+    static Optional<ProcessId> processId(String persistenceId) {
         int separator = persistenceId.indexOf('|');
         if (separator < 0 || persistenceId.length() != separator + 1 + 2 * Hash.SIZE) {
             return Optional.empty();

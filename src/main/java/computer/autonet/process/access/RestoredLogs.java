@@ -3,12 +3,18 @@ package computer.autonet.process.access;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.process.host.JournalRecord;
+import computer.autonet.process.host.ProcessActor;
+import computer.autonet.support.ProgressMeter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -39,6 +45,35 @@ public final class RestoredLogs {
                 .toCompletableFuture()
                 .join()
                 .isEmpty();
+    }
+
+    /** Those of all processes, by the journal's own list. */
+    public SortedSet<String> persistenceIds() {
+        return new TreeSet<>(await(new ReadLog(system)
+                .processIds()
+                .map(process -> ProcessActor.persistenceId(process).id())
+                .runWith(Sink.seq(), system)));
+    }
+
+    /**
+     * Reads these logs from their first record to their last.
+     *
+     * @param persistenceIds of which those of cluster sharding are skipped
+     * @throws CompletionException if a log has a gap, or the journal fails
+     */
+    public LogAgreement compare(Collection<String> persistenceIds) {
+        var journal = new ReadLog(system);
+        var agreement = new LogAgreement();
+        List<ProcessId> processes = persistenceIds.stream()
+                .flatMap(id -> ReadLog.processId(id).stream())
+                .toList();
+        ProgressMeter.forEach(
+                "checking",
+                processes,
+                "logs",
+                process ->
+                        await(journal.records(process).runForeach(record -> agreement.add(process, record), system)));
+        return agreement;
     }
 
     private static <T> T await(CompletionStage<T> answer) {

@@ -30,7 +30,8 @@ public record Host(
         SignatureChecks verifier,
         Routes routes,
         HostSettings settings,
-        Outages outages) {
+        Outages outages,
+        HostMonitor monitor) {
     /** HOST-23: to the node, each look of a process whose clock is ahead would seem to follow an outage that long. */
     Host stampedBy(InstantSource other) {
         return other.equals(clock)
@@ -46,6 +47,7 @@ public record Host(
                         verifier,
                         routes,
                         settings,
-                        new Outages());
+                        new Outages(),
+                        monitor);
     }
 }

@@ -27,6 +27,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.persistence.typed.JournalPersistFailed;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.RecoveryFailed;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.SnapshotCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -297,7 +298,9 @@ public class ProcessActor<S, C extends Command, E extends Event>
             return Effect().none();
         }
         writingSince = now;
+        long beganNanos = System.nanoTime();
         return persisted(batch.records()).thenRun((Hosted<S> after) -> {
+            host.monitor().wrote(System.nanoTime() - beganNanos);
             host.outages().note(now, host.clock().millis());
             mustHold();
             batch.answers().forEach(Runnable::run);
@@ -506,6 +509,9 @@ public class ProcessActor<S, C extends Command, E extends Event>
         return newSignalHandlerBuilder()
                 .onSignal(RecoveryCompleted.instance(), this::onRecovered)
                 .onSignal(
+                        RecoveryFailed.class,
+                        (hosted, failed) -> host.monitor().recoveryFailed(id, failed.getFailure()))
+                .onSignal(
                         SnapshotCompleted.class,
                         (hosted, done) ->
                                 checkpoints.stored(done.getSnapshotMetadata().sequenceNr()))
@@ -517,6 +523,7 @@ public class ProcessActor<S, C extends Command, E extends Event>
     }
 
     private void onRecovered(Hosted<S> hosted) {
+        host.monitor().recovered(id);
         // After a failed write the same actor restarts; callers repeat their requests.
         inputs.clear();
         writeDue = false;

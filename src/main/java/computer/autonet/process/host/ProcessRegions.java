@@ -66,8 +66,19 @@ public final class ProcessRegions implements Routes {
             Supplier<Blobs> blobs,
             SignatureChecks verifier,
             HostSettings settings) {
-        this.host =
-                new Host(genesis, laws, horizon, guard, clock, fencing, blobs, verifier, this, settings, new Outages());
+        this.host = new Host(
+                genesis,
+                laws,
+                horizon,
+                guard,
+                clock,
+                fencing,
+                blobs,
+                verifier,
+                this,
+                settings,
+                new Outages(),
+                new HostMonitor(clock));
     }
 
     /** HOST-14. */

@@ -69,7 +69,7 @@ final class BlobCatalog implements AutoCloseable {
         }
         if (Files.exists(index)) {
             LOG.warn(
-                    "retention was turned off or the journal restored, so this node's present blobs are kept permanently");
+                    "retention was turned off, or the journal or data folder restored, so this node's present blobs are kept permanently");
             Renames.move(index, discarded, StandardCopyOption.ATOMIC_MOVE);
             WholeFile.sync(index.resolveSibling(""));
             Folders.delete(discarded);

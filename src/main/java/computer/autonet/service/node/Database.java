@@ -9,6 +9,8 @@ import com.datastax.oss.driver.api.core.servererrors.QueryExecutionException;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import computer.autonet.adapter.cassandra.DatabaseReport;
+import computer.autonet.adapter.cassandra.ReplicaCheck;
 import computer.autonet.adapter.journal.CassandraNetwork;
 import computer.autonet.adapter.journal.JournalException;
 import computer.autonet.adapter.journal.PartitionSize;
@@ -17,15 +19,21 @@ import computer.autonet.base.HostPort;
 import computer.autonet.client.Trust;
 import computer.autonet.support.UserError;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -59,25 +67,37 @@ record Database(List<String> points) {
     /** What a node of the database says while those are away that have its users. */
     private static final String USERS_UNREAD = "Unable to perform authentication";
 
-    private static final long LOOK_AGAIN_MILLIS = 500;
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
 
     /**
      * Waits for the database of a node whose journal needs one.
      *
+     * @param ifKeyspaceMissing may refuse before anything is created
      * @return the settings with the keyspace's partition size
      * @throws UserError if none of its nodes answers in time, one is no address, or they do not let this node in
      */
-    static Config await(Config config) {
+    static Config await(Config config, Runnable ifKeyspaceMissing) {
         if (!config.getString("autonet.journal").equals("cassandra")) {
             return config;
         }
         new Database(config.getStringList("autonet.cassandra.contact-points")).await(PATIENCE);
         long end = System.nanoTime() + PATIENCE.toNanos();
+        Set<String> told = new HashSet<>();
+        Consumer<UserError> warn = shortage -> {
+            if (told.add(String.valueOf(shortage.getMessage()))) {
+                LOG.warn(shortage.getMessage());
+            }
+        };
         while (true) {
             try {
-                return enter(config);
+                return enter(config, ifKeyspaceMissing, warn);
+            } catch (UserError e) {
+                // The database's other nodes may still be starting.
+                if (!e.code().equals(ReplicaCheck.CODE) || System.nanoTime() - end > 0 || !pause(LOOK_AGAIN)) {
+                    throw e;
+                }
             } catch (DriverException e) {
-                if (e instanceof UnauthorizedException || System.nanoTime() - end > 0 || !pause()) {
+                if (e instanceof UnauthorizedException || System.nanoTime() - end > 0 || !pause(LOOK_AGAIN)) {
                     throw silent("it answered " + e, e);
                 }
                 LOG.debug("retrying after the database failed", e);
@@ -86,7 +106,7 @@ record Database(List<String> points) {
     }
 
     /** NODE-08. Connects once: the driver would try a wrong password for ever. */
-    private static Config enter(Config config) {
+    private static Config enter(Config config, Runnable ifKeyspaceMissing, Consumer<UserError> warn) {
         String authorities = config.getString("autonet.cassandra.ca");
         try {
             if (!authorities.isEmpty()) {
@@ -104,7 +124,7 @@ record Database(List<String> points) {
                 .build()) {
             LOG.debug(
                     "{} accepted this node's connection", session.getMetadata().getClusterName());
-            return PartitionSize.resolve(session, config);
+            return inspect(session, config, ifKeyspaceMissing, warn);
         } catch (AllNodesFailedException e) {
             e.getAllErrors().values().stream()
                     .flatMap(List::stream)
@@ -121,6 +141,35 @@ record Database(List<String> points) {
                     });
             throw e;
         }
+    }
+
+    /** JRN-21. An existing keyspace that answers is used whatever the count of nodes says, since a proxy may hide them. */
+    private static Config inspect(
+            CqlSession session, Config config, Runnable ifKeyspaceMissing, Consumer<UserError> warn) {
+        DatabaseReport.Expected expected = expected(config);
+        boolean exists = ReplicaCheck.keyspaceExists(session, expected.keyspace());
+        if (!exists) {
+            ifKeyspaceMissing.run();
+        }
+        Optional<UserError> shortage = ReplicaCheck.shortage(session, expected);
+        shortage.ifPresent(warn);
+        if (!exists && shortage.isPresent()) {
+            throw shortage.get();
+        }
+        try {
+            return PartitionSize.resolve(session, config);
+        } catch (DriverException e) {
+            throw shortage.isPresent() ? shortage.get() : e;
+        }
+    }
+
+    static DatabaseReport.Expected expected(Config config) {
+        Config settings = config.getConfig("autonet.cassandra");
+        return new DatabaseReport.Expected(
+                settings.getString("keyspace"),
+                settings.getString("local-datacenter"),
+                settings.getInt("replication-factor"),
+                settings.getString("consistency"));
     }
 
     /** The driver's settings for that one connection. */
@@ -150,16 +199,16 @@ record Database(List<String> points) {
                 LOG.warn("waiting for the database: none of autonet.cassandra.contact-points {} answers", points);
                 told = true;
             }
-            if (!pause()) {
+            if (!pause(LOOK_AGAIN)) {
                 return;
             }
         }
     }
 
     /** @return whether to look again: not if this thread is to end */
-    private static boolean pause() {
+    static boolean pause(Duration time) {
         try {
-            TimeUnit.MILLISECONDS.sleep(LOOK_AGAIN_MILLIS);
+            TimeUnit.MILLISECONDS.sleep(time.toMillis());
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -173,25 +222,38 @@ record Database(List<String> points) {
      * @throws JournalException if it is another network's
      * @throws UserError if the database does not answer in time
      */
-    static void claim(ActorSystem<?> system, String networkId) throws JournalException {
+    static void claim(ActorSystem<?> system, String networkId) throws IOException {
         CassandraNetwork network = CassandraNetwork.of((ExtendedActorSystem) Adapter.toClassic(system));
+        retrying(() -> network.claim(networkId).thenApply(claimed -> network));
+    }
+
+    /**
+     * Repeats a request to the journal while the database is busy, and passes on its refusals.
+     *
+     * @throws UserError if the database does not answer in time
+     */
+    static <T> T retrying(Supplier<CompletionStage<T>> request) throws IOException {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
             try {
-                answer(network.claim(networkId));
-                return;
+                return request.get().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             } catch (ExecutionException e) {
                 Throwable why = Causes.of(e);
-                if (why instanceof JournalException refused) {
+                if (why instanceof IOException refused) {
                     throw refused;
                 }
-                if (!passes(why) || System.nanoTime() - end > 0) {
+                if (why instanceof UserError refused) {
+                    throw refused;
+                }
+                if (!passes(why) || System.nanoTime() - end > 0 || !pause(LOOK_AGAIN)) {
                     throw silent("it answered " + why, e);
                 }
                 LOG.warn("retrying after the database returned {}", String.valueOf(why));
-            }
-            if (!pause()) {
-                return;
+            } catch (TimeoutException e) {
+                throw silent("no answer within " + PATIENCE.toSeconds() + " s", e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted while waiting for the journal");
             }
         }
     }

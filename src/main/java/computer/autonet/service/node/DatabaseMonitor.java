@@ -29,12 +29,7 @@ final class DatabaseMonitor {
             return new DatabaseMonitor(DatabaseReport.SOUND);
         }
         var monitor = new DatabaseMonitor(new DatabaseReport(DatabaseReport.Durability.UNKNOWN, List.of()));
-        Config settings = config.getConfig("autonet.cassandra");
-        var expected = new DatabaseReport.Expected(
-                settings.getString("keyspace"),
-                settings.getString("local-datacenter"),
-                settings.getInt("replication-factor"),
-                settings.getString("consistency"));
+        DatabaseReport.Expected expected = Database.expected(config);
         var session = JournalSession.of((ExtendedActorSystem) Adapter.toClassic(system), "pekko.persistence.cassandra");
         // While the database does not answer, the last report stands.
         Runnable check = () -> session.get()

@@ -1,6 +1,7 @@
 package computer.autonet.service.node;
 
 import com.typesafe.config.Config;
+import computer.autonet.service.settings.MemberSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,10 +19,10 @@ public final class JoinNotice {
 
     private JoinNotice() {}
 
-    /** Says it once, if by then it is so. A node without other seeds founds its cluster and waits for nobody. */
+    /** Says it once, if by then it is so. On an embedded journal, a node without other seeds waits for nobody. */
     public static void tellLater(Node node, Config config) {
         List<Address> seeds = SeedNodes.of(config);
-        if (seeds.stream().allMatch(node.address()::equals)) {
+        if (MemberSettings.isEmbedded(config) && seeds.stream().allMatch(node.address()::equals)) {
             return;
         }
         CompletableFuture.delayedExecutor(QUIET.toMillis(), TimeUnit.MILLISECONDS)
@@ -37,17 +38,15 @@ public final class JoinNotice {
                 .filter(seed -> !seed.equals(self))
                 .map(seed -> seed.hostPort().replaceFirst("^.*@", ""))
                 .toList();
-        String founds = "";
-        if (seeds.get(0).equals(self)) {
+        String admitting = others.isEmpty() ? "a node that holds a lease" : "one of " + others;
+        String forms = "";
+        if (!MemberSettings.isEmbedded(config) && (seeds.isEmpty() || seeds.contains(self))) {
             // LEASE-08.
-            founds = config.getString("autonet.journal").equals("cassandra")
-                    ? ", or, as the first seed, for all other leases to expire, at most "
-                            + config.getDuration("autonet.lease.heartbeat-timeout")
-                                    .toSeconds()
-                            + " s after their last renewal, to form the cluster"
-                    : ", or forms the cluster itself";
+            forms = ", or forms the cluster itself once all other leases have expired";
+        } else if (seeds.get(0).equals(self)) {
+            forms = ", or forms the cluster itself";
         }
-        return "this node is not in its cluster yet: it waits for one of " + others + " to admit it" + founds
+        return "this node is not in its cluster yet: it waits for " + admitting + " to admit it" + forms
                 + "; it exits unless it joins within "
                 + config.getDuration("pekko.cluster.shutdown-after-unsuccessful-join-seed-nodes")
                         .toSeconds()

@@ -1,11 +1,16 @@
 package computer.autonet.service.node;
 
-import com.typesafe.config.Config;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import computer.autonet.adapter.lease.CassandraLease;
+import computer.autonet.base.Causes;
+import computer.autonet.service.settings.MemberSettings;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -13,14 +18,13 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.JoinSeedNodes;
+import org.apache.pekko.coordination.lease.javadsl.Lease;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a node finds its cluster. A node without seeds founds one of its own; others join the seeds. The first seed founds the
- * cluster if no other seed answers, but only while no other node holds a lease (LEASE-08): one that comes back while it is cut
- * off, or while the others are busy, would otherwise found a second cluster beside the first. Whoever holds a lease is
- * asked like a seed, since a cluster may have lost all of those.
+ * How a node finds its cluster (LEASE-08). It asks its seeds and every holder of a lease, since a cluster may have lost all its
+ * seeds. It forms a cluster only under the formation lease, and only while no other node holds any lease.
  */
 final class Joining {
     private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
@@ -28,61 +32,112 @@ final class Joining {
     /** Between two looks at the leases, of which those of dead nodes end by themselves. */
     private static final Duration LOOK = Duration.ofSeconds(1);
 
+    /** A slower answer may be the first after a stall, in which the leases of running members have expired. */
+    private static final Duration PROMPT = Duration.ofSeconds(3);
+
     /** What a member's name as the owner of a lease has before its HOST:PORT. */
     private static final String MEMBER = Node.SYSTEM + "@";
 
     private final ActorSystem<?> system;
     private final Cluster cluster;
+    private final Address self;
     private final List<Address> seeds;
-    private final Set<Address> asked = new LinkedHashSet<>();
+    private final FormationRule rule;
+    private final MemberLease membership;
+    private final Lease formation;
 
-    private Joining(ActorSystem<?> system, Cluster cluster, List<Address> seeds) {
+    // Of one look at a time.
+    private final Set<Address> asked = new LinkedHashSet<>();
+    private boolean forming;
+    private boolean warned;
+
+    private Joining(ActorSystem<?> system, List<Address> seeds, boolean wasMember, MemberLease membership) {
         this.system = system;
-        this.cluster = cluster;
+        this.cluster = Cluster.get(system);
+        this.self = cluster.selfMember().address();
         this.seeds = seeds;
+        this.rule = new FormationRule(
+                FormationRule.delay(system.settings().config(), seeds, self, wasMember), System.nanoTime());
+        this.membership = membership;
+        this.formation = MemberLease.releasedAtTheEnd(system, "formation");
     }
 
-    static void start(ActorSystem<?> system, Config config, List<Address> named) {
-        Cluster cluster = Cluster.get(system);
-        if (named.isEmpty() || !config.getString("autonet.journal").equals("cassandra")) {
+    /**
+     * @param wasMember whether the data folder has been a member's on this journal
+     * @return the members of any other cluster on the keyspace, as last seen
+     */
+    static Supplier<List<String>> start(ActorSystem<?> system, List<Address> seeds, boolean wasMember) {
+        if (MemberSettings.isEmbedded(system.settings().config())) {
+            Cluster cluster = Cluster.get(system);
             cluster.manager()
                     .tell(new JoinSeedNodes(
-                            named.isEmpty() ? List.of(cluster.selfMember().address()) : named));
-            return;
+                            seeds.isEmpty() ? List.of(cluster.selfMember().address()) : seeds));
+            return List::of;
         }
-        var joining = new Joining(system, cluster, named);
-        if (!joining.isFirstSeed()) {
-            joining.ask(List.of());
-        }
-        joining.look();
+        var membership = new MemberLease(system);
+        new Joining(system, seeds, wasMember, membership).look();
+        return membership::strangers;
     }
 
-    private boolean isFirstSeed() {
-        return seeds.get(0).equals(cluster.selfMember().address());
+    private CompletionStage<List<String>> otherHolders() {
+        return CassandraLease.otherOwners((ExtendedActorSystem) Adapter.toClassic(system), self.hostPort());
     }
 
     private void look() {
-        String self = cluster.selfMember().address().hostPort();
-        CassandraLease.otherOwners((ExtendedActorSystem) Adapter.toClassic(system), self)
-                .whenComplete((owners, failure) -> {
-                    if (isMember()) {
-                        return;
-                    }
-                    List<String> others = failure == null ? owners : List.of();
-                    if (isFirstSeed() && failure != null) {
-                        LOG.warn(
-                                "the leases cannot be read yet, so this first seed does not form a cluster: {}",
-                                failure.toString());
-                    } else if (isFirstSeed() && others.isEmpty()) {
-                        cluster.manager().tell(new JoinSeedNodes(seeds));
-                        return;
-                    }
-                    ask(others);
-                    system.scheduler().scheduleOnce(LOOK, this::look, system.executionContext());
-                });
+        if (isMember()) {
+            membership.hold().thenRun(formation::release);
+            return;
+        }
+        long sent = System.nanoTime();
+        otherHolders()
+                .thenCompose(others -> act(others, others.isEmpty() && System.nanoTime() - sent < PROMPT.toNanos()))
+                .exceptionallyCompose(this::failed)
+                .whenComplete((done, failure) ->
+                        system.scheduler().scheduleOnce(LOOK, this::look, system.executionContext()));
     }
 
-    /** The seeds and these holders of leases, but not this node: the first of a list may found a cluster. */
+    private CompletionStage<Void> failed(Throwable failure) {
+        if (!warned) {
+            LOG.warn(
+                    "the leases cannot be read or taken yet, so this node forms no cluster: {}",
+                    String.valueOf(Causes.of(failure)));
+            warned = true;
+        }
+        return act(List.of(), false);
+    }
+
+    private CompletionStage<Void> act(List<String> holders, boolean vacant) {
+        if (isMember() || (forming && vacant)) {
+            return completedFuture(null);
+        }
+        if (rule.allows(System.nanoTime(), vacant)) {
+            return form();
+        }
+        forming = false;
+        formation.release();
+        ask(holders);
+        return completedFuture(null);
+    }
+
+    /** The second reading shows a node that has formed a cluster and given the lease back since the first. */
+    private CompletionStage<Void> form() {
+        return formation
+                .acquire()
+                .thenCompose(taken -> otherHolders().thenCompose(others -> {
+                    if (!taken || !others.isEmpty() || !formation.checkLease()) {
+                        return act(others, false);
+                    }
+                    // Pekko asks the other seeds once more, which finds a cluster that uses another keyspace.
+                    Set<Address> selfFirst = new LinkedHashSet<>(List.of(self));
+                    selfFirst.addAll(seeds);
+                    cluster.manager().tell(new JoinSeedNodes(List.copyOf(selfFirst)));
+                    forming = true;
+                    asked.clear();
+                    return completedFuture(null);
+                }));
+    }
+
+    /** The seeds and these holders of leases, but not this node: Pekko lets the first of a list form a cluster. */
     private void ask(List<String> holders) {
         int before = asked.size();
         asked.addAll(seeds);
@@ -90,14 +145,13 @@ final class Joining {
         holders.stream()
                 .filter(owner -> owner.startsWith(MEMBER))
                 .forEach(owner -> asked.add(SeedNodes.address(owner.substring(MEMBER.length()))));
-        asked.remove(cluster.selfMember().address());
+        asked.remove(self);
         if (asked.size() > before) {
             cluster.manager().tell(new JoinSeedNodes(List.copyOf(asked)));
         }
     }
 
     private boolean isMember() {
-        MemberStatus status = cluster.selfMember().status();
-        return !status.equals(MemberStatus.removed());
+        return !cluster.selfMember().status().equals(MemberStatus.removed());
     }
 }

@@ -26,7 +26,7 @@ import org.apache.pekko.japi.function.Function;
  * (NODE-15). It ends with the actor system.
  */
 record MetricsServer(ServerBinding binding) {
-    /** @param remarks further lines of {@code /ready}, which do not change its status */
+    /** @param remarks further lines of {@code /ready}, such as the reasons for its status */
     static CompletionStage<MetricsServer> bind(
             ActorSystem<?> system,
             String host,
@@ -66,9 +66,7 @@ record MetricsServer(ServerBinding binding) {
             case "/ready" ->
                 serving.getAsBoolean()
                         ? text(StatusCodes.OK, "ready" + further)
-                        : text(
-                                StatusCodes.SERVICE_UNAVAILABLE,
-                                "not ready: see autonet_fresh and autonet_journal_answers" + further);
+                        : text(StatusCodes.SERVICE_UNAVAILABLE, "not ready" + further);
             default -> text(StatusCodes.NOT_FOUND, "read GET /metrics, /alive or /ready");
         };
     }

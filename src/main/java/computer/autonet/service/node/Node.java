@@ -6,7 +6,6 @@ import computer.autonet.adapter.journal.EmbeddedJournal;
 import computer.autonet.adapter.journal.JournalException;
 import computer.autonet.adapter.journal.RestoreMark;
 import computer.autonet.adapter.keystore.Pkcs12Keys;
-import computer.autonet.adapter.lease.Leases;
 import computer.autonet.adapter.metrics.Metrics;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
@@ -59,6 +58,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -66,6 +66,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Address;
@@ -122,6 +123,7 @@ public final class Node implements AutoCloseable {
     private final Trainer trainer;
     private final Awareness awareness;
     private final Survival survival;
+    private final Readiness readiness;
     private final Metrics metrics = new Metrics();
     private final ProcessRegions regions;
     private final Processes processes;
@@ -139,6 +141,8 @@ public final class Node implements AutoCloseable {
             NodeStorage storage,
             ExecutorService threads,
             LogFile log,
+            JournalWatch journal,
+            Supplier<List<String>> strangers,
             Function<ProcessId, InstantSource> stamps)
             throws IOException {
         this.config = config;
@@ -164,7 +168,7 @@ public final class Node implements AutoCloseable {
                 new ConstitutionGuard(),
                 InstantSource.system(),
                 stamps,
-                Leases.get(system),
+                journal,
                 storage::blobs);
         this.processes = new Processes(system, regions);
         ProcessId constitution = GatewayEndpoint.constitution(genesis.networkId());
@@ -193,6 +197,8 @@ public final class Node implements AutoCloseable {
         endpoint.announceRetention(() -> ClusterView.longestRetention(
                 retention, Cluster.get(system).state().getAllRoles()));
         this.awareness = new Awareness(this::surroundings);
+        this.readiness = new Readiness(
+                awareness, survival, journal, horizon::allowsNow, regions.host().monitor(), strangers);
         this.api = new NodeGateway(endpoint, Materializer.createMaterializer(system));
         this.client = new NetworkClient(api);
         horizon.follow(processes, () -> client.submit(storage.key(), committee, new CommitteeCommand.MarkTime()));
@@ -249,7 +255,10 @@ public final class Node implements AutoCloseable {
         List<Address> seeds = SeedNodes.of(config);
         Ports.check(config);
         NodeSpores.check(config);
-        config = Database.await(config);
+        JournalSettings journalSettings = JournalSettings.of(config, genesis.networkId());
+        String run = UUID.randomUUID().toString();
+        config = Database.await(config, () -> JournalWatch.requireUnused(journalSettings))
+                .withValue(JoinCheck.RUN, ConfigValueFactory.fromAnyRef(run));
         NodeFiles files = NodeFiles.of(config, genesis.networkId());
         Pkcs12Keys keys = NodeKeystore.open(files.keystore(), files.password());
         LogFile log = LogFile.open(files.data(), LogOptions.of(config));
@@ -258,9 +267,10 @@ public final class Node implements AutoCloseable {
         try {
             DatabaseMonitor database = DatabaseMonitor.start(config, system);
             claimJournal(config, system, genesis.networkId().toHex());
-            Optional<RestoreMark> restored = Restore.begun(config, system);
+            Optional<RestoreMark> restored = Restore.begun(system);
             NodeFiles.own(files.data(), system);
-            if (restored.isPresent()) {
+            JournalWatch journal = JournalWatch.start(journalSettings, system, run);
+            if (restored.isPresent() || journal.followsRestore()) {
                 BlobCatalog.discardRetention(files.data());
             }
             CertificateRenewal.schedule(config, system);
@@ -273,9 +283,22 @@ public final class Node implements AutoCloseable {
                             .toList());
             Ed25519Key own = NodeStorage.key(keys);
             OwnIdentities identities = OwnIdentities.claim(config, system, keys);
-            Joining.start(system, config, seeds);
+            JoinCheck.register(system, journal.heartbeats(), identities);
+            Supplier<List<String>> strangers = Joining.start(system, seeds, journal.wasMember());
             NodeStorage storage = NodeStorage.open(config, files.data(), own, system);
-            var node = new Node(config, system, genesis, keys, identities, trainer, storage, threads, log, stamps);
+            var node = new Node(
+                    config,
+                    system,
+                    genesis,
+                    keys,
+                    identities,
+                    trainer,
+                    storage,
+                    threads,
+                    log,
+                    journal,
+                    strangers,
+                    stamps);
             try {
                 node.endpoint.keepProjectsIn(files.data().resolve("projects.index"));
                 node.measure(database);
@@ -393,6 +416,7 @@ public final class Node implements AutoCloseable {
 
     private void measure(DatabaseMonitor database) {
         database.register(metrics);
+        readiness.register(metrics);
         redundancy.start(metrics);
         maintenance.start(client, awareness::fresh);
         spores.start(metrics);
@@ -420,7 +444,12 @@ public final class Node implements AutoCloseable {
     }
 
     private List<String> remarks(DatabaseMonitor database) {
-        return Stream.concat(database.warnings().stream().map(warning -> "warning " + warning), spores.lines().stream())
+        Stream<String> warnings = Stream.concat(database.warnings().stream(), readiness.warnings().stream());
+        return Stream.of(
+                        readiness.problems().stream().map(problem -> "because " + problem),
+                        warnings.map(warning -> "warning " + warning),
+                        spores.lines().stream())
+                .flatMap(lines -> lines)
                 .toList();
     }
 
@@ -503,7 +532,7 @@ public final class Node implements AutoCloseable {
 
     /** What gRPC health answers (NODE-04): a member within reach of a majority, whose journal and disk answer, and which may record. */
     public boolean isServing() {
-        return awareness.fresh() && survival.health().good() && horizon.allowsNow();
+        return readiness.problems().isEmpty();
     }
 
     /** Where other nodes reach this one. */

@@ -69,6 +69,8 @@ record NodeMeters(
                         .map(CountingListener::label)
                         .toArray(String[]::new));
         endpoint.observeSubmissions(outcome -> metrics.count("autonet.submissions", "outcome", outcome));
+        endpoint.timeSubmissions(
+                metrics.histogram("autonet.submission", "Time from a submission's arrival to its process's answer"));
         metrics.gauge("autonet.submissions.in.flight", "Submissions in flight", endpoint::submissionsInFlight);
         metrics.gauge(
                 "autonet.submissions.wait.seconds",

@@ -60,7 +60,7 @@ final class OwnIdentities {
         var leases = IdentityLeases.of(
                 (ExtendedActorSystem) Adapter.toClassic(system),
                 self,
-                (lost, where) -> TurnedAway.replaced(system, inUse(String.valueOf(names.get(lost)), where)));
+                (lost, where) -> TurnedAway.stop(system, inUse(String.valueOf(names.get(lost)), where)));
         take(leases, names);
         return new OwnIdentities(self, Map.copyOf(names), Optional.of(leases));
     }
@@ -82,6 +82,11 @@ final class OwnIdentities {
         claims.forEach((name, claim) -> claim.getNow(Optional.empty()).ifPresent(where -> {
             throw inUse(name, where);
         }));
+    }
+
+    /** Whether a node of any release has recently renewed its identities in this node's database. */
+    CompletionStage<Boolean> anotherNodeRuns() {
+        return leases.map(IdentityLeases::hasOtherHolders).orElse(CompletableFuture.completedFuture(false));
     }
 
     boolean has(Identity identity) {

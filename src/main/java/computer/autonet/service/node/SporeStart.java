@@ -68,7 +68,7 @@ public final class SporeStart {
         this.config = withoutSelf(withDefaults.apply(shared));
     }
 
-    /** Only a node without seeds, or the first seed, founds a cluster. */
+    /** The spore may name this node's own address among the members. */
     private static Config withoutSelf(Config config) {
         var self = new Address(
                 "pekko",

@@ -39,16 +39,16 @@ public final class TurnedAway {
 
     private record Outdated(UnknownVersionException why) implements CoordinatedShutdown.Reason {}
 
-    /** Another node took an identity of this one's keystore while this one was silent (LEASE-10). */
-    static void replaced(ActorSystem<?> system, UserError why) {
-        CoordinatedShutdown.get(system).runAll(new Replaced(why));
+    /** Ends a node for a reason that its user must correct. Of several reasons, the first counts. */
+    static void stop(ActorSystem<?> system, UserError why) {
+        CoordinatedShutdown.get(system).runAll(new Stopped(why));
     }
 
-    private record Replaced(UserError why) implements CoordinatedShutdown.Reason {}
+    private record Stopped(UserError why) implements CoordinatedShutdown.Reason {}
 
     private static Optional<UserError> explained(CoordinatedShutdown.Reason reason) {
-        if (reason instanceof Replaced replaced) {
-            return Optional.of(replaced.why());
+        if (reason instanceof Stopped stopped) {
+            return Optional.of(stopped.why());
         }
         if (reason instanceof Outdated outdated) {
             return Optional.of(new UserError(
@@ -68,7 +68,7 @@ public final class TurnedAway {
             return Optional.of(new UserError(
                     "SEEDS_UNREACHABLE",
                     "none of autonet.cluster.seeds answered",
-                    "start the first of them, or correct the addresses"));
+                    "start one of them, or correct the addresses"));
         }
         return Optional.empty();
     }

@@ -154,51 +154,6 @@ class NodeCommandTest {
         }
     }
 
-    /** Longer away than the others wait, as a machine that sleeps. */
-    @Test
-    void node02_aNodeThatTheOthersGaveUpSaysSoInALineAndJoinsThemAgain() throws Exception {
-        int port = Local.freePort();
-        Path config = SingleNode.config(folder, "one", port, port);
-        try (Forked founder = fork(config)) {
-            founder.await("joined", LIMIT_SECONDS);
-            try (Forked second = second(config)) {
-                second.awaitWords("\"event\":\"joined\",\"up\":2}", LIMIT_SECONDS);
-                second.suspend();
-                awaitPattern(founder, "(?m)^cluster    node second \\(127.0.0.1:\\d+\\) is gone, 1 up$");
-                second.resume();
-                awaitPattern(second, "(?s)\"event\":\"cut off\".*\"event\":\"joined\",\"up\":2");
-                awaitPattern(founder, "(?s) is gone, 1 up\n.* has joined, 2 up\n");
-                second.terminate();
-                assertThat(second.status(LIMIT_SECONDS)).as(second.text()).isZero();
-                assertThat(second.text()).contains("\"event\":\"stopped\"").doesNotContain("INTERNAL", "\tat ");
-            }
-        }
-    }
-
-    @Test
-    void node09_membersAreToldInALineEachAndLibrariesWarnInTheLogFile() throws Exception {
-        int port = Local.freePort();
-        Path config = SingleNode.config(folder, "one", port, port);
-        try (Forked founder = fork(config)) {
-            founder.await("joined", LIMIT_SECONDS);
-            try (Forked second = second(config)) {
-                second.awaitWords("\"event\":\"joined\",\"up\":2}", LIMIT_SECONDS);
-                assertThat(founder.await("cluster    node second (", LIMIT_SECONDS))
-                        .endsWith("has joined, 2 up");
-                second.kill();
-            }
-            awaitPattern(founder, "(?m)^cluster    node second \\(127.0.0.1:\\d+\\) is gone, 1 up$");
-            assertThat(founder.text())
-                    .containsPattern("node second \\(127.0.0.1:\\d+\\) does not answer, 1 of 2 within reach")
-                    .doesNotContain("ERROR", "pekko", "Exception");
-            // Only that it cannot answer for processes which the other node hosted, until it hosts them itself.
-            assertThat(founder.text().lines().filter(line -> line.contains("WARN")))
-                    .allSatisfy(line -> assertThat(line).containsAnyOf("this node does not serve", "this node serves"));
-            assertThat(Files.readString(folder.resolve("data-one").resolve("node.log")))
-                    .contains("WARN", "SplitBrainResolver");
-        }
-    }
-
     @Test
     void node04_aNodeWhoseJournalTakesNoMoreDoesNotServe() throws Exception {
         assumeTrue(
@@ -270,52 +225,18 @@ class NodeCommandTest {
     @Test
     void node09_aFirstSeedThatWaitsForLeasesSaysSo() {
         var config = ConfigFactory.parseString("""
-                autonet { journal = cassandra, lease.heartbeat-timeout = 10s }
+                autonet { journal = cassandra }
                 pekko.cluster.shutdown-after-unsuccessful-join-seed-nodes = 120s
                 """);
         var self = new Address("pekko", Node.SYSTEM, "a", 1);
         var other = new Address("pekko", Node.SYSTEM, "b", 2);
         assertThat(JoinNotice.sentence(config, List.of(self, other), self))
                 .isEqualTo(
-                        "this node is not in its cluster yet: it waits for one of [b:2] to admit it, or, as the first"
-                                + " seed, for all other leases to expire, at most 10 s after their last renewal, to"
-                                + " form the cluster; it exits unless it joins within 120 s");
+                        "this node is not in its cluster yet: it waits for one of [b:2] to admit it, or forms the cluster itself once"
+                                + " all other leases have expired; it exits unless it joins within 120 s");
     }
 
-    /** A second node of the first one's network, which tells in JSON. */
-    private Forked second(Path config) throws IOException {
-        return Forked.start(
-                folder.resolve("second-" + System.nanoTime() + ".txt"),
-                List.of(),
-                "node",
-                "--config",
-                config + "",
-                "--name",
-                "second",
-                "--cluster-port",
-                "0",
-                "--data-dir",
-                folder.resolve("data-second") + "",
-                "--json");
-    }
-
-    @Test
-    void node02_aNodeThatIsToldToStopLeavesItsClusterInsteadOfBeingMissed() throws Exception {
-        int port = Local.freePort();
-        Path config = SingleNode.config(folder, "one", port, port);
-        try (Forked founder = fork(config)) {
-            founder.await("joined", LIMIT_SECONDS);
-            try (Forked second = second(config)) {
-                second.awaitWords("\"event\":\"joined\",\"up\":2}", LIMIT_SECONDS);
-                second.terminate();
-                assertThat(second.status(LIMIT_SECONDS)).isZero();
-                assertThat(second.text()).contains("\"event\":\"stopped\"}").doesNotContain("is gone", "has left");
-            }
-            awaitPattern(founder, "(?m)^cluster    node second \\(127.0.0.1:\\d+\\) has left, 1 up$");
-        }
-    }
-
-    private static void awaitPattern(Forked node, String pattern) throws Exception {
+    static void awaitPattern(Forked node, String pattern) throws Exception {
         long deadline = Patience.until(LIMIT_SECONDS);
         var never = new CountDownLatch(1);
         Pattern compiled = Pattern.compile(pattern);

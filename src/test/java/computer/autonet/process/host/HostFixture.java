@@ -93,6 +93,7 @@ public final class HostFixture implements AutoCloseable {
     final TestProbe<ShardCommand> shard;
     public final TestProbe<Answer> answers;
     final HostSettings settings;
+    final HostMonitor monitor = new HostMonitor(hand);
     private final Host host;
 
     public HostFixture() {
@@ -129,7 +130,8 @@ public final class HostFixture implements AutoCloseable {
                 new SignatureChecks(People.GENESIS, verifierThreads, settings.maxVerifying()),
                 (receiver, request) -> sent.getRef().tell(new Sent(receiver, request)),
                 settings,
-                outages);
+                outages,
+                monitor);
     }
 
     volatile LawSchedule laws = LawSchedule.unchanged(People.GENESIS.law());

@@ -165,6 +165,9 @@ class SettingsCheckTest {
 
         assertThat(RetentionTime.of(config)).hasDays(days);
         assertThat(config.getStringList("pekko.cluster.roles")).contains(Settings.RETENTION_ROLE + days * 86_400_000L);
-        assertThat(SettingsCheck.ofNode(config, Map.of())).singleElement().asString().startsWith("CONFIG_AMBIGUOUS");
+        assertThat(SettingsCheck.ofNode(config, Map.of()))
+                .singleElement()
+                .asString()
+                .startsWith("CONFIG_AMBIGUOUS");
     }
 }
