@@ -49,7 +49,8 @@ nodes:
   #   settings: |
   #     work = [{ role = solver, identity = solver-1, data { set = digits, seed = 1, share = ${POD_INDEX}, shares = 3 } }]
   # To sell computation and judge it, add auto = true and the court of the network's network.conf. Models use the host's cores,
-  # up to eight, unless threads = N or a CPU limit is set.
+  # up to eight, unless threads = N or a CPU limit is set. Gateways also get the settings that members share, such as
+  # process.shards and cluster.stable-after, from here and from the environment below.
   settings: ""
   # Further variables of the environment, such as {AUTONET_LOG: INFO}.
   # With a court, set {AUTONET_MODEL_CACHE_GIB: "2"}: cached weights share the disk with the blobs.
@@ -124,6 +125,9 @@ restore:
   claim: ""
   # The backup's folder on it.
   folder: ""
+  # Instead of a backup: check the keyspace as it is, after you have loaded a Cassandra snapshot, and accept the loss of whatever it
+  # lacks (docs/operate/recovery.md). No node runs while this is true.
+  inPlace: false
 
 cassandra:
   # HOST:PORT of one or more nodes of the database; it must sync its commit log before it answers (commitlog_sync: batch).

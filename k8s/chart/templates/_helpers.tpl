@@ -119,6 +119,44 @@ would otherwise refuse the upgrade, or undo the change.
 {{- toPrettyJson (dict "autonet" $settings) }}
 {{- end }}
 
+{{- /* The settings that gateways must or should share with the nodes, and that a user can set in nodes.settings. */}}
+{{- define "autonet.sharedSettings" -}}
+process.shards process.role cluster.stable-after blobs.retention lease.heartbeat-timeout lease.clock-margin lease.keyspace
+cassandra.contact-points cassandra.keyspace cassandra.consistency cassandra.local-datacenter cassandra.replication-factor
+cassandra-states.keyspace
+{{- end }}
+
+{{- /* Those of nodes.settings, written as a.b = c or as a { b = c }, each on a new line. A gateway may lack a value's variables. */}}
+{{- define "autonet.sharedLines" -}}
+{{- $text := regexReplaceAll "(#|//)[^\r\n]*|\ufeff" .Values.nodes.settings "" | replace "\r" "\n" }}
+{{- range $key := regexSplit `\s+` (include "autonet.sharedSettings" .) -1 }}
+{{- $parts := splitList "." $key }}
+{{- $pattern := printf `(?:^|[\s,{])%s(?:\.|\s*[=:]?\s*\{(?:[^{}]*[\s,])?)%s\s*[=:]\s*("[^"]*"|\[[^\]]*\]|[^,\n{}]+)` (first $parts) (last $parts) }}
+{{- with regexFindAll $pattern $text -1 }}
+{{- $value := regexReplaceAll $pattern (last .) "${1}" | trim }}
+{{- if not (contains "$" $value) }}{{ printf "%s = %s" $key $value | nindent 6 }}{{ end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* The variables of a gateway: its own, and the shared settings of nodes.environment. */}}
+{{- define "autonet.gatewayEnvironment" -}}
+{{- $variables := dict }}
+{{- range $key := regexSplit `\s+` (include "autonet.sharedSettings" .) -1 }}
+{{- $name := regexReplaceAll "[.-]" (print "AUTONET_" (upper $key)) "_" }}
+{{- $variables = merge $variables (pick ($.Values.nodes.environment | default dict) $name) }}
+{{- end }}
+{{- range $name, $value := .Values.gateways.environment }}
+{{- $_ := set $variables $name $value }}
+{{- end }}
+{{- toJson $variables }}
+{{- end }}
+
+{{- /* Not empty while a Job restores, and no member may run. */}}
+{{- define "autonet.restoring" -}}
+{{- if or (.Values.restore).claim (.Values.restore).inPlace }}true{{ end }}
+{{- end }}
+
 {{- define "autonet.pod" -}}
 {{- $all := .all }}
 serviceAccountName: {{ include "autonet.name" $all }}

@@ -1,5 +1,5 @@
 {{- with .Values.backup }}
-{{- if and .schedule (not ($.Values.restore).claim) }}
+{{- if and .schedule (not (include "autonet.restoring" $)) }}
 {{- $name := include "autonet.name" $ }}
 {{- if not .claim }}
 {{- fail "backup.schedule is set and backup.claim is not: name a PersistentVolumeClaim that takes the backups" }}

@@ -1,4 +1,4 @@
-{{- if and (or .Values.gateways.replicas .Values.gateways.autoscaling.enabled) (not (.Values.restore).claim) }}
+{{- if and (or .Values.gateways.replicas .Values.gateways.autoscaling.enabled) (not (include "autonet.restoring" .)) }}
 {{- $name := include "autonet.name" . }}
 {{- $own := .Values.gateways.image }}
 {{- $image := include "autonet.imageReference" (dict "repository" ($own.repository | default .Values.image.repository) "tag" ($own.tag | default .Values.image.tag | default .Chart.AppVersion)) }}
@@ -27,7 +27,7 @@ spec:
         - name: autonet {{- include "autonet.container" (dict "all" . "image" $image "settings" "gateway.conf") | nindent 10 }}
           env: {{ include "autonet.environment" . | nindent 12 }}
             - {name: AUTONET_CLUSTER_HOST, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-            {{- range $name, $value := .Values.gateways.environment }}
+            {{- range $name, $value := include "autonet.gatewayEnvironment" . | fromJson }}
             - {name: {{ $name | toJson }}, value: {{ $value | toJson }}}
             {{- end }}
           resources: {{ toYaml .Values.gateways.resources | nindent 12 }}

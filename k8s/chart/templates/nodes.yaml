@@ -1,4 +1,4 @@
-{{- if not (.Values.restore).claim }}
+{{- if not (include "autonet.restoring" .) }}
 {{- $name := include "autonet.name" . }}
 apiVersion: apps/v1
 kind: StatefulSet

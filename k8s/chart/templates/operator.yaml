@@ -1,5 +1,5 @@
 {{- with .Values.operator }}
-{{- if and .enabled (not ($.Values.restore).claim) }}
+{{- if and .enabled (not (include "autonet.restoring" $)) }}
 {{- $name := include "autonet.name" $ }}
 {{- if not ($.Capabilities.APIVersions.Has "autonet.computer/v1alpha1/AutonetCluster") }}
 {{- fail "operator.enabled needs the kind AutonetCluster: an administrator adds it with kubectl apply -f k8s/autonetcluster.yaml; helm template needs --api-versions autonet.computer/v1alpha1/AutonetCluster" }}

@@ -1,13 +1,17 @@
-{{- if (.Values.restore).claim }}
+{{- if include "autonet.restoring" . }}
 {{- $name := include "autonet.name" . }}
-{{- if not .Values.restore.folder }}
+{{- $backup := .Values.restore.claim }}
+{{- if and $backup .Values.restore.inPlace }}
+{{- fail "restore.claim and restore.inPlace are both set: restore either a backup, or the keyspace as it is" }}
+{{- end }}
+{{- if and $backup (not .Values.restore.folder) }}
 {{- fail "restore.claim is set and restore.folder is not: name the backup's folder on that volume" }}
 {{- end }}
-{{- if lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
+{{- if and $backup (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) }}
 {{- fail "restore.claim is set and this release has nodes: uninstall it first, and restore into an empty keyspace" }}
 {{- end }}
 {{- $disk := printf "data-%s-0" $name }}
-{{- if not (lookup "v1" "PersistentVolumeClaim" .Release.Namespace $disk) }}
+{{- if and $backup (not (lookup "v1" "PersistentVolumeClaim" .Release.Namespace $disk)) }}
 # The StatefulSet later finds its first disk by this name.
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -47,7 +51,7 @@ spec:
         - name: restore
           image: {{ include "autonet.image" . | quote }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
-          args: [restore, {{ print "/backups/" .Values.restore.folder | quote }}, --config, /settings/node.conf]
+          args: [restore, {{ if $backup }}{{ print "/backups/" .Values.restore.folder | quote }}{{ else }}--in-place{{ end }}, --config, /settings/node.conf]
           env: {{ include "autonet.environment" . | replace "$(POD_NAME)" (print $name "-0") | nindent 12 }}
             - {name: AUTONET_CLUSTER_HOST, value: {{ printf "%s-0.%s-nodes.%s.svc.%s" $name $name .Release.Namespace .Values.clusterDomain | quote }}}
             {{- if .Values.nodes.sporeClaim }}
@@ -59,13 +63,19 @@ spec:
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           resources: {{ toYaml .Values.nodes.resources | nindent 12 }}
           volumeMounts: {{ include "autonet.mounts" . | nindent 12 }}
+            {{- if $backup }}
             - {name: backups, mountPath: /backups, readOnly: true}
+            {{- end }}
             {{- if .Values.nodes.zones }}
             - {name: settings, mountPath: /zone/zone.conf, subPath: zone-0.conf, readOnly: true}
             {{- end }}
       volumes: {{ include "autonet.volumes" . | nindent 8 }}
         - name: data
+          {{- if $backup }}
           persistentVolumeClaim: {claimName: {{ $disk }}}
         - name: backups
-          persistentVolumeClaim: {claimName: {{ .Values.restore.claim | quote }}}
+          persistentVolumeClaim: {claimName: {{ $backup | quote }}}
+          {{- else }}
+          emptyDir: {}
+          {{- end }}
 {{- end }}

@@ -31,5 +31,6 @@ data:
     include required("members.json")
     autonet {
       cluster.hosts = false, overlay.capacity = 0
+      {{- include "autonet.sharedLines" . }}
       {{- regexReplaceAll "\r\n?" (trimPrefix "\ufeff" .Values.gateways.settings) "\n" | nindent 6 }}
     }

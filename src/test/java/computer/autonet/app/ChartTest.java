@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.typesafe.config.Config;
+import computer.autonet.service.settings.MemberSettings;
 import computer.autonet.service.settings.Settings;
 import computer.autonet.testkit.Kubernetes;
 import java.nio.file.Files;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -237,6 +240,59 @@ class ChartTest {
         JsonNode settings = named(after, "ConfigMap", "autonet").path("data");
         assertThat(settings.path("gateway.conf").asText()).contains("\n  gateway.requests-per-address = 0\n");
         assertThat(settings.path("node.conf").asText()).doesNotContain("requests-per-address");
+    }
+
+    @Test
+    void node26GatewaysGetTheSettingsThatTheyMustShareWithTheNodes(@TempDir Path folder) throws Exception {
+        Path values = Files.writeString(folder.resolve("values.yaml"), """
+            cassandra: {contactPoints: ["database:9042"]}
+            gateways: {replicas: 1}
+            nodes:
+              environment: {AUTONET_BLOBS_RETENTION: 30d, AUTONET_THREADS: "2"}
+              settings: |
+                auto = true, process.shards = 32 # process.shards = 8
+                cluster {
+                  port = 25521
+                  stable-after: 8 s
+                }
+                cassandra { consistency = "QUORUM", contact-points = ["a:9042",
+                  "b:9042"] }
+                cassandra.local-datacenter = ${ONLY_ON_NODES}
+            """);
+        List<JsonNode> objects =
+                Kubernetes.objects(Kubernetes.says("helm", "template", "autonet", "k8s/chart", "--values=" + values));
+        for (var file : named(objects, "ConfigMap", "autonet").path("data").properties()) {
+            Files.writeString(folder.resolve(file.getKey()), file.getValue().asText());
+        }
+        Config gateway = Settings.load(Settings.parseFile(folder.resolve("gateway.conf")), Map.of(), Map.of())
+                .getConfig("autonet");
+
+        assertThat(gateway.getInt("process.shards")).isEqualTo(32);
+        assertThat(gateway.getDuration("cluster.stable-after")).hasSeconds(8);
+        assertThat(gateway.getString("cassandra.consistency")).isEqualTo("QUORUM");
+        assertThat(gateway.getStringList("cassandra.contact-points")).containsExactly("a:9042", "b:9042");
+        assertThat(gateway.getBoolean("auto")).isFalse();
+        assertThat(gateway.getInt("cluster.port")).isEqualTo(25_520);
+        assertThat(named(objects, "Deployment", "autonet-gateway").toString())
+                .contains("{\"name\":\"AUTONET_BLOBS_RETENTION\",\"value\":\"30d\"}")
+                .doesNotContain("AUTONET_THREADS");
+        assertThat(Files.readString(Path.of("k8s/chart/templates/_helpers.tpl")).split("\\s+"))
+                .as("autonet.sharedSettings; the chart itself sets the journal and the gateway's TLS for all members")
+                .containsAll(MemberSettings.paths().stream()
+                        .filter(path -> path.matches("autonet[.](?!journal|gateway).*"))
+                        .map(path -> path.substring("autonet.".length()))
+                        .toList());
+    }
+
+    @Test
+    void jrn29AKeyspaceIsRestoredInPlaceByAJobThatNeedsNoDiskWhileNoMemberRuns() throws Exception {
+        List<JsonNode> objects = rendered("gateways.replicas=2,operator.enabled=true,restore.inPlace=true");
+        assertThat(objects)
+                .extracting(object -> object.path("kind").asText())
+                .doesNotContain("StatefulSet", "Deployment", "PersistentVolumeClaim");
+        JsonNode job = named(objects, "Job", "autonet-restore");
+        assertThat(job.findValue("args").toString()).contains("\"restore\",\"--in-place\"");
+        assertThat(job.findValues("claimName")).isEmpty();
     }
 
     @Test
