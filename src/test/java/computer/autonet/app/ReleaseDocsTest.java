@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The manual as {@code deploy/copy-docs} puts it into the release archive. {@link DeployTest} checks a whole archive. */
+/** The release archive's manual and first command, without a build. {@link DeployTest} checks a whole archive. */
 class ReleaseDocsTest {
     private static final Pattern CODE = Pattern.compile("(?ms)^ *```.*?^ *```$|`[^`\n]*`");
     private static final Pattern LINK = Pattern.compile("\\]\\((?![a-z]+:)([^)#\\s]+)");
@@ -55,5 +55,21 @@ class ReleaseDocsTest {
 
         Files.delete(archive.resolve("contracts/README.md"));
         assertThat(deadLinks(archive)).contains("docs/README.md: contracts/README.md");
+    }
+
+    @Test
+    void theArchivesFirstCommandSaysWhyItWaitsAndLaterOnesAreSilent() throws Exception {
+        // The Java of this archive is a script that does nothing.
+        String printed = Subprocess.output(List.of("sh", "-ec", """
+                mkdir -p "$0/lib" "$0/jdk/bin"
+                cp autonet "$0" && cp deploy/jvm-options "$0/lib" && cd "$0"
+                touch -t 202001010000 lib/autonet.jar
+                echo '#!/bin/sh' >jdk/bin/java && chmod +x jdk/bin/java
+                echo 'JAVA_VERSION="17.0.1"' >jdk/release
+                export JAVA_HOME="$0/jdk"
+                ./autonet status 2>&1; echo again; ./autonet status 2>&1
+                """, archive.toString()));
+
+        assertThat(printed).matches("archiving classes, so that commands start faster .*\nagain\n");
     }
 }

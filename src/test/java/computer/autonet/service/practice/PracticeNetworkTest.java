@@ -15,6 +15,7 @@ import computer.autonet.terminal.ProfileStore;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.SingleNode;
+import computer.autonet.testkit.Subprocess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -229,5 +230,11 @@ class PracticeNetworkTest {
                 assertThat(Path.of(config.getString("autonet.genesis"))).isEqualTo(path.resolve("genesis.json"));
             });
         }
+    }
+
+    @Test
+    void theNodesInheritTheJvmFlagsOfANode() throws Exception {
+        assertThat(Subprocess.output(List.of("./autonet", "--jvm-options", "network", "start", "--nodes", "a,b")))
+                .isEqualTo(Subprocess.output(List.of("./autonet", "--jvm-options", "node")));
     }
 }
