@@ -225,8 +225,8 @@ public final class CassandraServer implements AutoCloseable {
     }
 
     private Process launch() throws IOException {
-        awaitPredecessor();
         requireFree(port);
+        awaitPredecessor();
         // A terminal sends Ctrl-C to every process of a command, and the database must outlast the nodes that stop with
         // it.
         List<String> command = new ArrayList<>(List.of("sh", "-c", "trap '' INT HUP; exec \"$@\"", "sh"));
