@@ -114,10 +114,13 @@ public final class PromptInputs {
         TableFile table = TableFile.open(file, expectedFields());
         Optional<Integer> own = table.find(PROMPT).or(() -> table.find(TEXT));
         boolean chats = table.columns().stream().map(Cells::columnKey).anyMatch(CorpusRecord::isPartOfChat);
+        // A code fence around JSON Lines looks like the header of a single column.
         Optional<Integer> column = own.or(() -> CorpusRecord.PROMPTS.stream()
                         .flatMap(name -> table.find(name).stream())
                         .findFirst())
-                .or(() -> Optional.of(0).filter(only -> table.columns().size() == 1));
+                .or(() -> Optional.of(0)
+                        .filter(only -> table.columns().size() == 1
+                                && !table.columns().get(0).startsWith("```")));
         if (column.isEmpty() && !chats) {
             throw new DataException(
                     DataException.Reason.COLUMN_UNKNOWN,
