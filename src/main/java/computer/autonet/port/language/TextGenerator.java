@@ -37,11 +37,7 @@ public interface TextGenerator extends PromptTokenizer {
 
     /** One prompt of a batch. Its {@code grammar} replaces that of the view. */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record Prompt(int[] tokens, GenerationSettings settings, Optional<OutputGrammar> grammar) {
-        public Prompt(int[] tokens, GenerationSettings settings) {
-            this(tokens, settings, Optional.empty());
-        }
-    }
+    record Prompt(int[] tokens, GenerationSettings settings, Optional<OutputGrammar> grammar) {}
 
     /** Continues all prompts as one batch on the calling thread, each with the result of {@link #generate}. A common beginning is computed once. */
     List<GeneratedText> generateAll(List<Prompt> prompts, BooleanSupplier cancelled);
