@@ -248,8 +248,10 @@ public final class PredictOptions {
     PromptSettings prompts(Optional<String> template, List<String> choices, Optional<String> schema) {
         requireChatForSystem();
         boolean restricted = !choices.isEmpty() || schema.isPresent();
-        return new PromptSettings(
-                values.chat, values.system, generation(values, restricted), template, choices, schema);
+        PromptSettings settings =
+                new PromptSettings(values.chat, values.system, generation(values, restricted)).withChoices(choices);
+        settings = template.map(settings::withTemplate).orElse(settings);
+        return schema.map(settings::withSchema).orElse(settings);
     }
 
     private void requireChatForSystem() {

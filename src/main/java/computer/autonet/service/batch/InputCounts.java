@@ -58,7 +58,7 @@ final class InputCounts {
     void addFailed(String origin, String error) {
         String code = error.split(":", 2)[0];
         String remedy = "its row in the result has the error";
-        if (code.equals("CONTEXT_EXCEEDED") || code.endsWith("TOO_LARGE")) {
+        if (code.equals("CONTEXT_EXCEEDED") || code.endsWith("TOO_LARGE") || error.contains("the row has more than")) {
             add(Kind.OVERLONG, origin, "the input is too long", remedy);
         } else if (error.contains("is empty")) {
             add(Kind.EMPTY, origin, "the input is empty", remedy);

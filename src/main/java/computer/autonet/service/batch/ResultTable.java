@@ -41,25 +41,14 @@ final class ResultTable {
     private final FileRequest request;
     private final ResultLayout layout;
     private final Consumer<String> progress;
-    private final boolean images;
     private @Nullable ResultSchema schema;
     private long count;
     private long failed;
 
     ResultTable(FileRequest request, ResultLayout layout, Consumer<String> progress) {
-        this(request, layout, progress, false);
-    }
-
-    private ResultTable(FileRequest request, ResultLayout layout, Consumer<String> progress, boolean images) {
         this.request = request;
         this.layout = layout;
         this.progress = progress;
-        this.images = images;
-    }
-
-    /** For inputs whose origin is a file's name. */
-    static ResultTable ofImages(FileRequest request, ResultLayout layout, Consumer<String> progress) {
-        return new ResultTable(request, layout, progress, true);
     }
 
     /** Refuses results that cannot be printed, or that the format cannot hold. */
@@ -121,7 +110,7 @@ final class ResultTable {
                 sink.accept(new ResultRow(count++, line.origin(), cells, line.error(), line.kept()));
             };
             Consumer<List<@Nullable Object>> start = first -> {
-                schema = new ResultSchema(images, withWidths(first), request.keepGoing(), kept);
+                schema = new ResultSchema(false, withWidths(first), request.keepGoing(), kept);
                 begin.accept(schema);
                 waiting.join(Collections.emptyIterator(), (line, none) -> emit.accept(line, new ArrayList<>()));
             };
@@ -155,7 +144,7 @@ final class ResultTable {
                 return line;
             } catch (CodedException e) {
                 if (!request.keepGoing()) {
-                    throw FileInference.badRow(request, (images ? "" : "line ") + line.origin(), e);
+                    throw FileInference.badRow(request, "line " + line.origin(), e);
                 }
                 error = InputLines.message(e);
             }

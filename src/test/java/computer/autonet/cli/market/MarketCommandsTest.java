@@ -51,6 +51,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -153,7 +155,7 @@ class MarketCommandsTest {
             var terminal = new MarketTerminal(folder, network.node());
             MarketClient market = network.local().market();
             String infer = "infer --as buyer --market " + market.id() + " --input " + table;
-            String rows = "x,id\n" + "1.5,r\n".repeat(1_100);
+            String rows = distinctRows(1_100);
 
             Files.writeString(table, "x,id\n" + "1.5,r\n".repeat(100_001));
             assertThat(terminal.run(infer + " --budget 100").err()).contains("cannot be printed");
@@ -209,6 +211,7 @@ class MarketCommandsTest {
             var terminal = new MarketTerminal(folder, network.node());
             MarketClient market = network.local().market();
             Path out = folder.resolve("p.csv");
+            Files.writeString(table, distinctRows(20));
 
             Shell.Ran failed = terminal.run(
                     "infer --as buyer --budget 0.001 --market " + market.id() + " --input " + table + " --out " + out);
@@ -219,6 +222,13 @@ class MarketCommandsTest {
             assertThat(out).doesNotExist();
             assertThat(market.state().answered()).hasSize(1);
         }
+    }
+
+    /** Equal rows would be bought once. */
+    private static String distinctRows(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> "1." + (50_000 + i) + ",r\n")
+                .collect(Collectors.joining("", "x,id\n", ""));
     }
 
     private static Path named(Shell.Ran ran, String after) {

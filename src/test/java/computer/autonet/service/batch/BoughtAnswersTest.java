@@ -45,8 +45,10 @@ import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.VirtualNetwork;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -96,6 +98,9 @@ class BoughtAnswersTest {
     private final Session session = new Session(
             network.gateway(), new HostPort("127.0.0.1", 1), Duration.ofMinutes(1), network.clock, () -> {});
 
+    private Optional<String> named = Optional.empty();
+    private SoldWork work = WORK;
+
     private static Genesis genesis() {
         SortedMap<Identity, Amount> funds = new TreeMap<>();
         Stream.concat(Stream.of(BUYER, RIVAL, SELLER), JURORS.stream())
@@ -117,12 +122,12 @@ class BoughtAnswersTest {
                 Optional.empty(),
                 providers,
                 OptionalLong.of(share),
-                Optional.empty(),
+                named,
                 Optional.empty(),
                 false,
                 10_000,
                 Optional.of(folder));
-        return new JobMarkets(session, order, WORK);
+        return new JobMarkets(session, order, work);
     }
 
     /** Whether a job finds the answer to its one row. If not, it buys that from the seller. */
@@ -158,6 +163,32 @@ class BoughtAnswersTest {
         assertThat(reuses(0, Set.of(RIVAL.identity().address()))).isFalse();
         assertThat(reuses(Law.WHOLE, Set.of())).isFalse();
         assertThat(reuses(Law.WHOLE, Set.of())).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void batch14AnswersOfAProjectsMarketAreKeptUnlessItIsConfidential(boolean confidential) {
+        MarketTerms terms = new MarketTerms(
+                        new ProcessId(Kind.PROJECT, Hash.digest("project")),
+                        court,
+                        0,
+                        BUYER.identity().address(),
+                        Optional.empty(),
+                        Amount.ZERO,
+                        60_000,
+                        60_000)
+                .withBlobsIfEnacted(KnownVersions.latest());
+        List<Identity> members =
+                JURORS.stream().map(SigningKey::identity).sorted().toList();
+        named = Optional.of(MarketClient.create(client, BUYER, confidential ? terms.withMembers(members) : terms)
+                .id()
+                .toString());
+        work = new SoldWork(Optional.empty(), true, 1, WORK.format(), WORK.local());
+
+        assertThat(reuses()).isFalse();
+
+        assertThat(reuses()).isEqualTo(!confidential);
+        assertThat(Files.exists(folder.resolve("answers"))).isEqualTo(!confidential);
     }
 
     @ParameterizedTest
