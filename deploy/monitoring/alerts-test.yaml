@@ -265,3 +265,62 @@ tests:
             exp_annotations: {summary: "a has had no result of its durability check for 15 minutes"}
           - exp_labels: {severity: warning, instance: a, check: law}
             exp_annotations: {summary: "a has had no result of its law check for 15 minutes"}
+  - name: a damaged log, and recoveries that only wait for the database
+    interval: 1m
+    input_series:
+      - {series: 'autonet_processes_unrecovered{instance="damaged"}', values: "2x10"}
+      - {series: 'autonet_journal_answers{instance="damaged"}', values: "1x10"}
+      - {series: 'autonet_processes_unrecovered{instance="outage"}', values: "9x10"}
+      - {series: 'autonet_journal_answers{instance="outage"}', values: "0x7 1x2"}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: AutonetProcessUnrecoverable}
+      - eval_time: 10m
+        alertname: AutonetProcessUnrecoverable
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: damaged}
+            exp_annotations: {summary: "2 processes on damaged cannot recover from the journal"}
+  - name: a second cluster on the keyspace
+    interval: 1m
+    input_series:
+      - {series: 'autonet_cluster_strangers{instance="a"}', values: "1x5"}
+      - {series: 'autonet_cluster_strangers{instance="restarted"}', values: "0 1 0x3"}
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: AutonetSecondCluster
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations: {summary: "a shares its keyspace with 1 nodes of another cluster"}
+  - name: lasting slowness, one failover, and an idle node
+    interval: 1m
+    input_series:
+      - {series: 'autonet_journal_write_seconds_bucket{instance="slow", le="1.0"}', values: "0+95x20"}
+      - {series: 'autonet_journal_write_seconds_bucket{instance="slow", le="30.0"}', values: "0+100x20"}
+      - {series: 'autonet_journal_write_seconds_bucket{instance="slow", le="+Inf"}', values: "0+100x20"}
+      - {series: 'autonet_journal_write_seconds_bucket{instance="failover", le="1.0"}', values: "0 100 110+100x18"}
+      - {series: 'autonet_journal_write_seconds_bucket{instance="failover", le="30.0"}', values: "0+100x20"}
+      - {series: 'autonet_journal_write_seconds_bucket{instance="failover", le="+Inf"}', values: "0+100x20"}
+      - {series: 'autonet_journal_write_seconds_bucket{instance="idle", le="1.0"}', values: "0x20"}
+      - {series: 'autonet_journal_write_seconds_bucket{instance="idle", le="30.0"}', values: "0x20"}
+      - {series: 'autonet_journal_write_seconds_bucket{instance="idle", le="+Inf"}', values: "0x20"}
+      - {series: 'autonet_submission_seconds_bucket{instance="slow", le="5.0"}', values: "0+95x20"}
+      - {series: 'autonet_submission_seconds_bucket{instance="slow", le="30.0"}', values: "0+100x20"}
+      - {series: 'autonet_submission_seconds_bucket{instance="slow", le="+Inf"}', values: "0+100x20"}
+      - {series: 'autonet_submission_seconds_bucket{instance="failover", le="5.0"}', values: "0 100 110+100x18"}
+      - {series: 'autonet_submission_seconds_bucket{instance="failover", le="30.0"}', values: "0+100x20"}
+      - {series: 'autonet_submission_seconds_bucket{instance="failover", le="+Inf"}', values: "0+100x20"}
+      - {series: 'autonet_submission_seconds_bucket{instance="idle", le="5.0"}', values: "0x20"}
+      - {series: 'autonet_submission_seconds_bucket{instance="idle", le="30.0"}', values: "0x20"}
+      - {series: 'autonet_submission_seconds_bucket{instance="idle", le="+Inf"}', values: "0x20"}
+    alert_rule_test:
+      - {eval_time: 6m, alertname: AutonetJournalSlow}
+      - eval_time: 13m
+        alertname: AutonetJournalSlow
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: slow}
+            exp_annotations: {summary: "over 1% of the journal writes of slow take more than a second"}
+      - {eval_time: 6m, alertname: AutonetSubmissionsSlow}
+      - eval_time: 13m
+        alertname: AutonetSubmissionsSlow
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: slow}
+            exp_annotations: {summary: "over 1% of the submissions to slow take more than five seconds"}

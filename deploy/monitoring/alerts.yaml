@@ -27,6 +27,32 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "the database does not answer {{ $labels.instance }}"
+      # While the database is silent, no process recovers, and the alert above says why.
+      - alert: AutonetProcessUnrecoverable
+        expr: autonet_processes_unrecovered > 0 and autonet_journal_answers == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} processes on {{ $labels.instance }} cannot recover from the journal"
+      - alert: AutonetSecondCluster
+        expr: autonet_cluster_strangers > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} shares its keyspace with {{ $value }} nodes of another cluster"
+      # A failover slows one window of five minutes, which is too short to fire these two.
+      - alert: AutonetJournalSlow
+        expr: histogram_quantile(0.99, rate(autonet_journal_write_seconds_bucket[5m])) > 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "over 1% of the journal writes of {{ $labels.instance }} take more than a second"
+      - alert: AutonetSubmissionsSlow
+        expr: histogram_quantile(0.99, rate(autonet_submission_seconds_bucket[5m])) > 5
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "over 1% of the submissions to {{ $labels.instance }} take more than five seconds"
       - alert: AutonetCutOff
         expr: autonet_fresh == 0
         for: 1m
