@@ -13,7 +13,7 @@ from mcp import Client, StdioServerParameters
 SETTINGS = json.loads(sys.argv[1])
 PROGRAM = SETTINGS["program"]
 ROWS = [json.loads(SETTINGS.get("row", "{}"))]
-MANUAL = Path(__file__).resolve().parents[3] / "docs/agents.md"
+MANUAL = Path(sys.argv[2])
 
 
 def documented_tools():
