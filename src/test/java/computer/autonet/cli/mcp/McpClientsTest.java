@@ -64,7 +64,8 @@ class McpClientsTest {
         return JsonMappers.JSON.readTree(Subprocess.output(List.of(
                 CLIENTS.resolve("python").toString(),
                 "src/test/openai/" + script,
-                JsonMappers.JSON.writeValueAsString(settings), "docs/agents.md")));
+                JsonMappers.JSON.writeValueAsString(settings),
+                "docs/agents.md")));
     }
 
     @Test
