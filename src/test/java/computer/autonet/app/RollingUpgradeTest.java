@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -90,6 +91,12 @@ class RollingUpgradeTest {
     private final List<Forked> started = new ArrayList<>();
     private final long begunNanos = System.nanoTime();
     private String gateway = "";
+
+    /** Without the archive, upgraded nodes would get the tests' class path, and wait for toy kinds that the old nodes do not host. */
+    @BeforeAll
+    static void startNodesWithoutTestClasses() {
+        System.setProperty("autonet.class-archive", "true");
+    }
 
     @AfterEach
     void stop() throws InterruptedException {
