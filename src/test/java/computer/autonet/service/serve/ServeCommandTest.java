@@ -258,7 +258,7 @@ class ServeCommandTest {
             /chat/completions | {'model':'llama','messages':[{'role':'user','content':'LONG'}]} | 400 context_length_exceeded messages
             /chat/completions | {'model':'llama','messages':[{'role':'user','content':'a'}],'tools':[{}]} | 400 unsupported_parameter tools
             /embeddings | {'model':'bert','input':[[1,2]]} | 400 invalid_value input
-            /embeddings | {'model':'bert','input':'a','dimensions':2} | 400 unsupported_parameter dimensions
+            /embeddings | {'model':'bert','input':'a','dimensions':0} | 400 invalid_value dimensions
             /predict | {'model':'penguins','input':[{'wings':2}]} | 400 invalid_value input
             /predict | {'model':'colours','input':['AAAA']} | 400 invalid_value input
             /predict | {'model':'colours','input':['photo.png']} | 400 invalid_value input

@@ -52,17 +52,14 @@ public final class InputTokenizer implements AutoCloseable {
     /** Tokenizes a text, or the pair of a query and the text. Of a pair that is too long, the longer part is cut first. */
     public Tokenized encode(Optional<String> query, String text) {
         String prepared = prepare(text);
-        Encoding encoding = query.map(first -> sentences.tokenizer().encoding(readable(prepare(first)), prepared))
-                .orElseGet(() -> sentences.tokenizer().encoding(prepared));
-        long firstSegment = Arrays.stream(encoding.getTypeIds())
-                .takeWhile(type -> type == 0)
-                .count();
+        TextTokenizer.Tokens read =
+                sentences.tokenizer().tokens(query.map(this::prepare).map(this::readable), prepared);
         return new Tokenized(
-                new TokenRows.Input(TextTokenizer.ids(encoding), (int) firstSegment),
-                encoding.exceedMaxLength()
+                new TokenRows.Input(read.ids(), read.firstSegment()),
+                read.cut()
                         || sentences.clips(text)
                         || query.filter(sentences::clips).isPresent(),
-                coverage.add(prepared, encoding));
+                coverage.add(prepared, read));
     }
 
     /** An unpaired surrogate would reach the tokenizer as several characters, and shift the offsets. */

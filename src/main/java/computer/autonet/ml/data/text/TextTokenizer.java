@@ -3,12 +3,14 @@ package computer.autonet.ml.data.text;
 import ai.djl.engine.EngineException;
 import ai.djl.huggingface.tokenizers.Encoding;
 import ai.djl.huggingface.tokenizers.HuggingFaceTokenizer;
+import ai.djl.huggingface.tokenizers.jni.TokenizersLibrary;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.training.djl.TorchLibrary;
 import computer.autonet.port.file.NativeLoadFailure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.lang.ref.Reference;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,15 @@ public final class TextTokenizer implements AutoCloseable {
         System.getProperties()
                 .putIfAbsent("DJL_CACHE_DIR", TorchLibrary.defaultCache().toString());
     }
+
+    /**
+     * A text or a pair of texts, after truncation.
+     *
+     * @param firstSegment how many tokens come before the first of another type than 0
+     * @param ordinary how many tokens stand for text
+     */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record Tokens(int[] ids, int firstSegment, int ordinary, boolean cut) {}
 
     private final HuggingFaceTokenizer tokenizer;
 
@@ -76,41 +87,66 @@ public final class TextTokenizer implements AutoCloseable {
     }
 
     public int[] encode(String text) {
-        return ids(encoding(text));
+        return tokens(Optional.empty(), text).ids;
     }
 
     /** As {@link #encode(String)}, and runs {@code onTruncation} if the text is too long. */
     public int[] encode(String text, Runnable onTruncation) {
-        Encoding encoding = encoding(text);
-        if (encoding.exceedMaxLength()) {
+        Tokens tokens = tokens(Optional.empty(), text);
+        if (tokens.cut) {
             onTruncation.run();
         }
-        return ids(encoding);
+        return tokens.ids;
     }
 
     /** Empty if the text would be truncated. */
     public Optional<int[]> encodeWhole(String text) {
-        return Optional.of(encoding(text))
-                .filter(encoding -> !encoding.exceedMaxLength())
-                .map(TextTokenizer::ids);
+        return Optional.of(tokens(Optional.empty(), text))
+                .filter(tokens -> !tokens.cut)
+                .map(Tokens::ids);
+    }
+
+    /**
+     * Tokenizes a text, or the pair of {@code first} and the text, of which the longer is cut first. It calls the native library
+     * directly, because an {@link Encoding} makes a string and a span for every token, each with several JNI calls.
+     */
+    Tokens tokens(Optional<String> first, String text) {
+        TokenizersLibrary library = TokenizersLibrary.LIB;
+        long encoding;
+        try {
+            encoding = first.isPresent()
+                    ? library.encodeDual(tokenizer.getHandle(), first.get(), text, true)
+                    : library.encode(tokenizer.getHandle(), text, true);
+        } catch (RuntimeException e) {
+            throw unusable(e);
+        }
+        try {
+            return new Tokens(
+                    Arrays.stream(library.getTokenIds(encoding))
+                            .mapToInt(Math::toIntExact)
+                            .toArray(),
+                    (int) Arrays.stream(library.getTypeIds(encoding))
+                            .takeWhile(type -> type == 0)
+                            .count(),
+                    (int) Arrays.stream(library.getSpecialTokenMask(encoding))
+                            .filter(special -> special == 0)
+                            .count(),
+                    library.getOverflowCount(encoding) > 0);
+        } finally {
+            library.deleteEncoding(encoding);
+            // The tokenizer's finalizer frees its handle.
+            Reference.reachabilityFence(tokenizer);
+        }
     }
 
     static int[] ids(Encoding encoding) {
         return Arrays.stream(encoding.getIds()).mapToInt(Math::toIntExact).toArray();
     }
 
+    /** The tokens with their positions in the text. */
     Encoding encoding(String text) {
         try {
             return tokenizer.encode(text);
-        } catch (RuntimeException e) {
-            throw unusable(e);
-        }
-    }
-
-    /** If the pair is too long, the longer text is cut first. */
-    Encoding encoding(String first, String second) {
-        try {
-            return tokenizer.encode(first, second);
         } catch (RuntimeException e) {
             throw unusable(e);
         }

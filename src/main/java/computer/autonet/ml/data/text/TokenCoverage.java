@@ -1,6 +1,5 @@
 package computer.autonet.ml.data.text;
 
-import ai.djl.huggingface.tokenizers.Encoding;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -25,8 +24,10 @@ public final class TokenCoverage {
     private static final int FIRST_WIDE = 0x2E80;
 
     private final TextTokenizer tokenizer;
-    private String unknownToken = "";
-    private long unknownId = -1;
+
+    /** -1 if the tokenizer has no token for unknown words. */
+    private final long unknownId;
+
     private long tokens;
     private long unknown;
     private long texts;
@@ -35,18 +36,32 @@ public final class TokenCoverage {
     /** @param definition the tokenizer's {@code tokenizer.json} */
     public TokenCoverage(TextTokenizer tokenizer, byte[] definition) {
         this.tokenizer = tokenizer;
-        try (JsonParser json = new JsonFactory().createParser(definition)) {
-            json.nextToken();
-            if (seek(json, Set.of("model")) && seek(json, Set.of("unk_token", "unk_id"))) {
-                if (json.currentToken().isNumeric()) {
-                    unknownId = json.getLongValue();
-                } else {
-                    unknownToken = json.getValueAsString("");
-                }
-            }
+        try {
+            unknownId = unknownId(definition);
         } catch (IOException e) {
             tokenizer.close();
             throw TextTokenizer.unusable(e);
+        }
+    }
+
+    /** Unigram gives the id, and the other models give the token. */
+    private static long unknownId(byte[] definition) throws IOException {
+        String token;
+        try (JsonParser json = new JsonFactory().createParser(definition)) {
+            json.nextToken();
+            if (!seek(json, Set.of("model")) || !seek(json, Set.of("unk_token", "unk_id"))) {
+                return -1;
+            }
+            if (json.currentToken() != JsonToken.VALUE_STRING) {
+                return json.getValueAsLong(-1);
+            }
+            token = json.getText();
+        }
+        try (JsonParser json = new JsonFactory().createParser(definition)) {
+            json.nextToken();
+            return seek(json, Set.of("model")) && seek(json, Set.of("vocab")) && seek(json, Set.of(token))
+                    ? json.getValueAsLong(-1)
+                    : -1;
         }
     }
 
@@ -64,34 +79,24 @@ public final class TokenCoverage {
 
     /** Tokenizes and counts a text, and runs {@code onTruncation} if it is too long. */
     public int[] encode(String text, Runnable onTruncation) {
-        Encoding encoding = tokenizer.encoding(text);
-        if (encoding.exceedMaxLength()) {
+        TextTokenizer.Tokens read = tokenizer.tokens(Optional.empty(), text);
+        if (read.cut()) {
             onTruncation.run();
         }
-        add(text, encoding);
-        return TextTokenizer.ids(encoding);
+        add(text, read);
+        return read.ids();
     }
 
     /** Counts a text. Returns whether most of its tokens are unknown, or it is read letter by letter. */
-    boolean add(String text, Encoding encoding) {
-        long[] ids = encoding.getIds();
-        int unknownHere = 0;
-        for (int i = 0; i < ids.length; i++) {
-            unknownHere += ids[i] == unknownId || encoding.getTokens()[i].equals(unknownToken) ? 1 : 0;
-        }
-        long ordinary = ordinaryTokens(encoding);
+    boolean add(String text, TextTokenizer.Tokens read) {
+        long unknownHere =
+                Arrays.stream(read.ids()).filter(id -> id == unknownId).count();
         boolean byLetter = isSpelledOut(text);
         unknown += unknownHere;
-        tokens += ordinary;
+        tokens += read.ordinary();
         texts++;
         spelledOut += byLetter ? 1 : 0;
-        return byLetter || 2L * unknownHere > ordinary;
-    }
-
-    private static long ordinaryTokens(Encoding encoding) {
-        return Arrays.stream(encoding.getSpecialTokenMask())
-                .filter(special -> special == 0)
-                .count();
+        return byLetter || 2 * unknownHere > read.ordinary();
     }
 
     private boolean isSpelledOut(String text) {
@@ -106,7 +111,7 @@ public final class TokenCoverage {
                 .sum();
         return letters >= PROBED_CHARS / 4
                 && TextLanguage.hasOtherScript(probe)
-                && ordinaryTokens(tokenizer.encoding(probe)) > MAX_TOKENS_PER_LETTER * letters;
+                && tokenizer.tokens(Optional.empty(), probe).ordinary() > MAX_TOKENS_PER_LETTER * letters;
     }
 
     /** Empty if the tokenizer reads the texts so far well enough. */
