@@ -118,10 +118,9 @@ def measure(
 def main() -> None:
     launcher, scratch, rows, reranker, classifier, *runs = sys.argv[1:]
     figures: dict[str, float] = {"rows": int(rows), "threads": THREADS}
+    count = int(runs[0]) if runs else 3
     for job, model in zip(JOBS, (reranker, classifier), strict=True):
-        figures |= measure(
-            launcher, job, model, Path(scratch, job), int(rows), int(*runs or [3])
-        )
+        figures |= measure(launcher, job, model, Path(scratch, job), int(rows), count)
     print(json.dumps(figures))
 
 

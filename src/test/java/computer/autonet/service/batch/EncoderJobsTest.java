@@ -103,13 +103,15 @@ class EncoderJobsTest {
         assertThat(job.run(file("in.csv", "id,passage,query\n1,bad film,good\n"))
                         .get(0))
                 .isEqualTo(rows.get(0));
-        assertThat(job.run(file("in.csv", "a,b\nbad film,good\n"), EncoderSettings.DEFAULTS.withQuery("b"))
+        assertThat(job.run(file("in.csv", "text,b\nbad film,good\n"), EncoderSettings.DEFAULTS.withQuery("b"))
                         .get(0))
                 .isEqualTo(rows.get(0));
 
         assertThat(job.run(file("in.csv", "question,text\ngood,bad film\n")).get(0))
                 .isNotEqualTo(rows.get(0));
         assertThat(job.notes).singleElement().asString().contains("warning: ", "scored alone", "--query");
+        assertThatThrownBy(() -> job.run(file("in.csv", "id,query\n1,good\n")))
+                .hasMessageContaining("no column 'text'");
     }
 
     @Test
@@ -159,6 +161,22 @@ class EncoderJobsTest {
                         cut -> assertThat(cut).contains("2 of 6 inputs (lines 2, 6)", "16 tokens"),
                         empty -> assertThat(empty).contains("2 of 6 inputs (lines 3, 4)", "empty"),
                         unknown -> assertThat(unknown).contains("1 of 6 inputs (line 5)", "unknown"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"in.txt, '', ''", "in.jsonl, '{\"text\": \"', '\"}'"})
+    void batch11AnOverlongLineEndsTheJobOrIsCounted(String name, String before, String after) throws IOException {
+        Path model = TinyHeads.classifier(folder.resolve("model"));
+        Path input = file(
+                name,
+                Stream.of("good", "bad", "bad ".repeat(300_000), "film")
+                        .map(text -> before + text + after + "\n")
+                        .collect(Collectors.joining()));
+
+        assertThatThrownBy(() -> LocalModels.predict(model, input)).hasMessageContaining("1,048,576");
+        JsonNode report = LocalModels.predict(model, input, "--keep-going");
+        assertThat(report.get("inputs").asInt()).isEqualTo(4);
+        assertThat(report.path("overlongInputs").asInt()).as("%s", report).isOne();
     }
 
     @Test

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads the texts for a pretrained encoder: a column of a table, two columns for pairs, or the lines of a {@code .txt} file. */
@@ -38,7 +37,7 @@ public final class EncoderInputs {
 
     private EncoderInputs() {}
 
-    /** Unless the input names a column, it takes "text", then "document" or "passage" for a pair, and then the only one left. */
+    /** Unless the input names a column, it takes "text", then "document" or "passage" for a pair, and then the only one. */
     public static void read(
             DataFile file, ModelFiles.InputFile input, Pairs pairs, Optional<String> queryName, Consumer<Row> rows) {
         if (input.text().isEmpty()
@@ -84,15 +83,12 @@ public final class EncoderInputs {
     }
 
     private static int textColumn(DataFile file, TableFile table, Optional<Integer> query) {
-        List<Integer> others = IntStream.range(0, table.columns().size())
-                .boxed()
-                .filter(column -> !query.equals(Optional.of(column)))
-                .toList();
         int column = (query.isPresent() ? Stream.of("text", "document", "passage") : Stream.of("text"))
                 .flatMap(name -> table.find(name).stream())
-                .filter(others::contains)
+                .filter(found -> !query.equals(Optional.of(found)))
                 .findFirst()
-                .or(() -> others.stream().findFirst().filter(only -> others.size() == 1))
+                .or(() -> Optional.of(0)
+                        .filter(only -> query.isEmpty() && table.columns().size() == 1))
                 .orElseThrow(() -> new DataException(
                         DataException.Reason.COLUMN_UNKNOWN,
                         table.name() + " has no column 'text'",

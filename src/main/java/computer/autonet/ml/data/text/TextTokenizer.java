@@ -139,10 +139,6 @@ public final class TextTokenizer implements AutoCloseable {
         }
     }
 
-    static int[] ids(Encoding encoding) {
-        return Arrays.stream(encoding.getIds()).mapToInt(Math::toIntExact).toArray();
-    }
-
     /** The tokens with their positions in the text. */
     Encoding encoding(String text) {
         try {
