@@ -16,7 +16,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The columns in which a pretrained text head's results are written. */
@@ -31,9 +30,11 @@ final class HeadLayouts {
     record Score(boolean withProbability) implements ResultLayout {
         @Override
         public List<ResultColumn> columns() {
-            return Stream.of(ResultColumn.float32("score").inArray(), ResultColumn.float32("probability"))
-                    .limit(withProbability ? 2 : 1)
-                    .toList();
+            return withProbability
+                    ? List.of(
+                            ResultColumn.float32("score"),
+                            ResultColumn.float32("probability").inArray())
+                    : List.of(ResultColumn.float32("score").inArray());
         }
 
         @Override

@@ -12,6 +12,8 @@ import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Pictures;
 import computer.autonet.testkit.TinyCheckpoint;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -112,6 +114,18 @@ class EncoderJobsTest {
         assertThat(job.notes).singleElement().asString().contains("warning: ", "scored alone", "--query");
         assertThatThrownBy(() -> job.run(file("in.csv", "id,query\n1,good\n")))
                 .hasMessageContaining("no column 'text'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--probabilities, probability", "--text=text, score"})
+    void aRerankersArrayHoldsWhatWasAskedFor(String flag, String column) throws IOException {
+        Path model = TinyHeads.reranker(folder.resolve("model"));
+        Path input = file("in.csv", "query,text\ngood,bad film\n");
+        LocalModels.predict(model, input, flag, "--out", folder.resolve("out.npy"));
+        byte[] array = Files.readAllBytes(folder.resolve("out.npy"));
+
+        assertThat(ByteBuffer.wrap(array).order(ByteOrder.LITTLE_ENDIAN).getFloat(array.length - Float.BYTES))
+                .isEqualTo(job(model).run(input).get(0).get(column).floatValue());
     }
 
     @Test
