@@ -104,14 +104,24 @@ public final class AnswerCache implements AutoCloseable {
         }
     }
 
-    /** Reads the names of all of the function's answers, and the answers that are wanted. A file that has one counts as used. */
+    /**
+     * Reads the names of all of the function's answers, and the answers that are wanted. A file that has one counts as used.
+     * Recomputed answers come first, so that a run with a full check replaces a false answer that escaped a sample.
+     */
     void search(Search search) throws IOException {
         Map<Source, Boolean> usable = new HashMap<>();
         Predicate<Source> once =
                 source -> usable.computeIfAbsent(source, key -> trusted.test(key) && !isFalse(key.provider));
+        search(search, once.and(source -> source.share == Law.WHOLE));
+        if (usable.keySet().stream().anyMatch(once.and(source -> source.share < Law.WHOLE))) {
+            search(search, once);
+        }
+    }
+
+    private void search(Search search, Predicate<Source> usable) throws IOException {
         for (Path path : files()) {
             try (var file = new RandomAccessFile(path.toFile(), "r")) {
-                if (search(file, search, once)) {
+                if (search(file, search, usable)) {
                     AnswerFolder.touch(path);
                 }
             } catch (FileNotFoundException deleted) {

@@ -78,8 +78,8 @@ public final class FileInference {
             // A row of a table is computed in less time than its answer is kept.
             boolean cheap = model.definition().schema().input() instanceof ExampleSchema.Features;
             AnswerFolder folder = cheap ? settings.computed().disabled() : settings.computed();
-            try (var cache = new AnswerCache(
-                            folder, RowIdentities.of(answering).within("local"), source -> true, progress);
+            try (var cache =
+                            new AnswerCache(folder, RowIdentities.of(model).within("local"), source -> true, progress);
                     var plan = new RowPlan(rows, cache);
                     var local = new LocalPieces(plan.wanted(), task.format(), answering.local())) {
                 RowReuse.describe(plan, rows, cache).ifPresent(progress);
@@ -112,7 +112,7 @@ public final class FileInference {
                 Supplier<Iterator<RowResult>> results = () -> job.run(
                         answering.work(task.format()),
                         rows,
-                        RowIdentities.ofPurchase(answering),
+                        RowIdentities.ofPurchase(model),
                         report,
                         request.output().json());
                 boolean delivered = false;
@@ -143,7 +143,7 @@ public final class FileInference {
             FileRequest.refuseIf(rows.count() == 0, "no row of the input is usable", "see why without --keep-going");
             JobModel answering = task.answering(model);
             var markets = new JobMarkets(purchase.session(), purchase.order(), answering.work(task.format()));
-            try (var cache = BoughtAnswers.open(purchase, markets, RowIdentities.ofPurchase(answering));
+            try (var cache = BoughtAnswers.open(purchase, markets, RowIdentities.ofPurchase(model));
                     var plan = new RowPlan(rows, cache)) {
                 JobTiming all = JobTiming.measure(
                         markets.work(), rows, start, purchase.order().pieceMillis());

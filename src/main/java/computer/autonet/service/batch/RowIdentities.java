@@ -12,6 +12,7 @@ import java.util.Optional;
 final class RowIdentities {
     private RowIdentities() {}
 
+    /** Give the model that the user named: its function for extended requests has the same answers to plain ones (LLAMA-21). */
     static RowIdentity of(JobModel model) {
         Hash function = Hash.digest(String.join(
                 " ",

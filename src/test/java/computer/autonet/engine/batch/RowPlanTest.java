@@ -27,6 +27,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which rows a job computes, and what the cache keeps of them. The function answers "x" with "answer to x", and fails at "bad". */
 class RowPlanTest {
@@ -218,6 +220,25 @@ class RowPlanTest {
 
         maxBytes = 1 << 30;
         assertThat(run("a", "b")).containsExactly("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void batch14ARecomputedAnswerWinsOverOneThatEscapedASample(boolean falseFirst) {
+        try (RowSpool rows = spool(List.of("a", "b"));
+                AnswerCache cache = cache()) {
+            for (boolean isFalse : List.of(falseFirst, !falseFirst)) {
+                cache.add(
+                        new AnswerCache.Source(HONEST, isFalse ? BatchPolicy.DEFAULT_CHECK : Law.WHOLE),
+                        rows,
+                        new RowRange(0, isFalse ? 2 : 1),
+                        (isFalse ? Stream.of("false", "b") : Stream.of("a"))
+                                .map(input -> RowResult.of(answer(input)))
+                                .toList());
+            }
+        }
+
+        assertThat(run("a", "b")).isEmpty();
     }
 
     private long buy(BatchJournal journal, Hash provider, RowSpool rows, RowRange range, boolean sampled) {

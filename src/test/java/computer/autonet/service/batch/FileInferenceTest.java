@@ -192,8 +192,10 @@ class FileInferenceTest {
                         Stream.of(flags))
                 .toArray());
         assertThat(cached).hasSameBinaryContentAs(plain);
+        assertThat(report.path("warnings").toString())
+                .isEqualTo(expected.path("warnings").toString().replace("plain.csv", "cached.csv"));
         expected.forEachEntry((key, value) -> {
-            if (!List.of("file", "duplicates").contains(key)) {
+            if (!List.of("file", "duplicates", "warnings").contains(key)) {
                 assertThat(report.get(key)).as(key).isEqualTo(value);
             }
         });
@@ -222,6 +224,19 @@ class FileInferenceTest {
                         .path("reused")
                         .asInt())
                 .isEqualTo(3);
+    }
+
+    @Test
+    void batch12ALineThatNeedsExtendedRequestsLeavesTheOtherAnswersReusable() throws IOException {
+        Path model = TinyLlama.write(folder.resolve("llama"));
+        String line = "{\"custom_id\":\"%s\",\"url\":\"/v1/completions\",\"body\":{\"prompt\":\"Hi\"%s}}";
+        String plain = line.formatted("a", "");
+        predictWithCache(model, List.of(plain), "--max-tokens=4");
+
+        JsonNode grown = predictWithCache(
+                model, List.of(plain, line.formatted("b", ",\"presence_penalty\":1")), "--max-tokens=4");
+
+        assertThat(grown.path("reused").asInt()).isEqualTo(1);
     }
 
     @Test
