@@ -12,6 +12,7 @@ import computer.autonet.testkit.KeyspaceSnapshot;
 import computer.autonet.testkit.Payments;
 import computer.autonet.testkit.SingleNode;
 import computer.autonet.testkit.TestCassandra;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +58,21 @@ class DatabaseRollbackTest {
             try (CqlSession cql = TestCassandra.shared().session()) {
                 assertThat(cql.getMetadata().getKeyspace("misspelt")).isEmpty();
             }
+        }
+    }
+
+    @Test
+    void jrn26AnEmbeddedJournalOfAnEarlierReleaseIsNotLeftForAnEmptyKeyspace() throws Exception {
+        try (var members = LocalMembers.onCassandra(folder, "prepared");
+                CqlSession cql = TestCassandra.shared().session()) {
+            Path journal = Files.createDirectories(members.data("a").resolve("journal"));
+            Files.writeString(
+                    journal.resolve("network"),
+                    OneOnCassandra.GENESIS.networkId().toHex());
+            assertThat(members.refusal("a")).startsWith("JOURNAL_DIFFERS: this data folder has an embedded journal");
+            cql.execute(
+                    "CREATE KEYSPACE prepared WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
+            assertThat(members.refusal("a")).startsWith("JOURNAL_DIFFERS: this data folder has an embedded journal");
         }
     }
 

@@ -9,6 +9,7 @@ import computer.autonet.support.DaemonThreads;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TestCassandra;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -94,6 +95,44 @@ class OneClusterTest {
             LocalMembers.awaitPage(alone, "/ready", "not ready\nbecause this node has not joined its cluster");
             Local.await(alone.joined(), 60);
             LocalMembers.pay(alone, 2);
+        }
+    }
+
+    @Test
+    void node26ANodeTriesAgainIfItsDatabaseShowsOnlyOldHeartbeatsOfTheMember() throws Exception {
+        try (var members = LocalMembers.onCassandra(folder, "silent");
+                CqlSession cql = TestCassandra.shared().session()) {
+            Node first = members.join("a");
+            // A deletion that is newer than any write hides the member's signs of life.
+            cql.execute(
+                    "DELETE alive FROM silent.runs USING TIMESTAMP ? WHERE id = ?",
+                    Long.MAX_VALUE,
+                    first.system().settings().config().getString("autonet.run"));
+            assertThat(members.refusal("b")).as("no error that keeps it down").isEmpty();
+            assertThat(members.data("b").resolve("node.log")).content().contains("MEMBER_SILENT: ");
+        }
+    }
+
+    @Test
+    void lease08ANodeFormsNoClusterWhileATwinWithItsAddressRuns() throws Exception {
+        try (var members = LocalMembers.onCassandra(folder, "twins");
+                CqlSession cql = TestCassandra.shared().session()) {
+            members.stop(members.join("a"));
+            int port = Local.freePort();
+            cql.execute("INSERT INTO twins.leases (name, alive) VALUES ('twin', true)");
+            cql.execute(
+                    "INSERT INTO twins.leases (name, epoch, holder, session) VALUES (?, 1, ?, 'twin')",
+                    "member-127.0.0.1:" + port,
+                    "autonet@127.0.0.1:" + port + "/1");
+            Node node = members.start("a", "cluster.port = " + port);
+            long deadline = Patience.until(30);
+            while (!Files.readString(members.data("a").resolve("node.log")).contains("ADDRESS_TAKEN: ")) {
+                Patience.pauseBefore(deadline, "the warning");
+            }
+            assertThat(node.isUp()).isFalse();
+
+            cql.execute("DELETE FROM twins.leases WHERE name = 'twin'");
+            Local.await(node.joined(), 30);
         }
     }
 

@@ -149,6 +149,11 @@ public final class CassandraHeartbeats implements JournalHeartbeats {
         }));
     }
 
+    /** Whether anything was ever recorded in the keyspace. */
+    public CompletionStage<Boolean> hasEvents() {
+        return execute("SELECT persistence_id FROM " + messages + " LIMIT 1").thenApply(found -> found.one() != null);
+    }
+
     @Override
     public Optional<JournalPosition.LastWrite> lastWrite() {
         return index.lastWrite();

@@ -2,6 +2,7 @@ package computer.autonet.service.node;
 
 import com.typesafe.config.Config;
 import computer.autonet.adapter.journal.JournalHeartbeats;
+import computer.autonet.adapter.journal.JournalPosition;
 import computer.autonet.service.settings.MemberSettings;
 import computer.autonet.support.UserError;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -46,14 +47,21 @@ public final class JoinCheck extends JoinConfigCompatChecker {
     /** Pekko gives a checker no actor system. It passes the joiner's own configuration object, and on a member a copy. */
     private static final Map<Config, Joiner> JOINERS = Collections.synchronizedMap(new IdentityHashMap<>());
 
-    /** @param sharesDatabase whether the member with this run, or without one, is alive in the joiner's database */
-    private record Joiner(ActorSystem<?> system, Function<Optional<String>, CompletionStage<Boolean>> sharesDatabase) {}
+    private record Joiner(ActorSystem<?> system, JournalHeartbeats heartbeats, OwnIdentities identities) {}
+
+    /** What the joiner's database shows of a member. */
+    private enum Trace {
+        ALIVE,
+        /** The member cannot reach the database at present, or the joiner has a copy of it. */
+        STALE,
+        /** A member writes its first heartbeat before it joins, so it uses another database. */
+        NONE
+    }
 
     /** Makes this system check the cluster that it joins. */
     static void register(ActorSystem<?> system, JournalHeartbeats heartbeats, OwnIdentities identities) {
         Config config = system.settings().config();
-        JOINERS.put(
-                config, new Joiner(system, run -> run.map(heartbeats::isAlive).orElseGet(identities::anotherNodeRuns)));
+        JOINERS.put(config, new Joiner(system, heartbeats, identities));
         Adapter.toClassic(system).registerOnTermination(() -> {
             JOINERS.remove(config);
         });
@@ -74,41 +82,61 @@ public final class JoinCheck extends JoinConfigCompatChecker {
                     ? new Invalid(sequence(List.of("an embedded journal cannot be shared")))
                     : Valid$.MODULE$;
         }
-        Optional<UserError> refusal = MemberSettings.refusal(own, other).or(() -> otherDatabase(joiner, other));
+        Optional<UserError> refusal = MemberSettings.refusal(own, other);
         if (refusal.isPresent()) {
-            TurnedAway.stop(joiner.system(), refusal.get());
-            return new Invalid(sequence(List.of(String.valueOf(refusal.get().getMessage()))));
+            return refuse(joiner, refusal.get());
+        }
+        Optional<String> run = other.hasPath(RUN) ? Optional.of(other.getString(RUN)) : Optional.empty();
+        Trace trace = await(() -> run.map(id -> trace(joiner.heartbeats(), id))
+                .orElseGet(() ->
+                        joiner.identities().anotherNodeRuns().thenApply(runs -> runs ? Trace.ALIVE : Trace.STALE)));
+        if (trace == Trace.NONE) {
+            return refuse(
+                    joiner,
+                    new UserError(
+                            "SETTINGS_DIFFER",
+                            "the cluster writes no heartbeats to this node's database, so it uses another one",
+                            "give this node the cluster's autonet.cassandra.contact-points"));
+        }
+        if (trace == Trace.STALE) {
+            String why =
+                    "MEMBER_SILENT: this node's database has no recent heartbeat of the member that answered, so it"
+                            + " tries again; restore that member's connection to the database, or correct"
+                            + " autonet.cassandra.contact-points if they lead to a copy";
+            LOG.warn(why);
+            TurnedAway.tryAgain(joiner.system());
+            return new Invalid(sequence(List.of(why)));
         }
         MemberSettings.warnings(own, other).forEach(LOG::warn);
         return Valid$.MODULE$;
     }
 
-    /**
-     * Contact points may differ for one database, and a copy of a keyspace has the original's label, so only the member's heartbeat
-     * tells. This blocks the actor that joins, which has nothing else to do. A database that does not answer refuses nobody.
-     */
-    private static Optional<UserError> otherDatabase(Joiner joiner, Config member) {
-        Optional<String> run = member.hasPath(RUN) ? Optional.of(member.getString(RUN)) : Optional.empty();
+    private static ConfigValidation refuse(Joiner joiner, UserError why) {
+        TurnedAway.stop(joiner.system(), why);
+        return new Invalid(sequence(List.of(String.valueOf(why.getMessage()))));
+    }
+
+    /** Contact points may differ for one database, and a copy of a keyspace has the original's label, so only heartbeats tell. */
+    private static CompletionStage<Trace> trace(JournalHeartbeats heartbeats, String run) {
+        return heartbeats
+                .isAlive(run)
+                .thenCombine(
+                        heartbeats.contains(new JournalPosition(run, 1, Optional.empty())),
+                        (alive, known) -> alive ? Trace.ALIVE : known ? Trace.STALE : Trace.NONE);
+    }
+
+    /** Blocks the actor that joins, which has nothing else to do. A database that does not answer shows nothing recent. */
+    private static Trace await(Supplier<CompletionStage<Trace>> look) {
         long end = System.nanoTime() + PATIENCE.toNanos();
-        boolean absent;
+        Trace trace;
         do {
-            Optional<Boolean> alive = joiner.sharesDatabase()
-                    .apply(run)
-                    .handle((answer, failure) -> Optional.ofNullable(answer))
+            trace = look.get()
+                    .exceptionally(unanswered -> Trace.STALE)
                     .toCompletableFuture()
-                    .completeOnTimeout(Optional.empty(), PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                    .completeOnTimeout(Trace.STALE, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
-            if (alive.orElse(false)) {
-                return Optional.empty();
-            }
-            absent = alive.isPresent();
-        } while (System.nanoTime() - end < 0 && Database.pause(LOOK));
-        return absent
-                ? Optional.of(new UserError(
-                        "SETTINGS_DIFFER",
-                        "the cluster writes no heartbeats to this node's database, so it uses another one",
-                        "give this node the cluster's autonet.cassandra.contact-points"))
-                : Optional.empty();
+        } while (trace == Trace.STALE && System.nanoTime() - end < 0 && Database.pause(LOOK));
+        return trace;
     }
 
     private static Seq<String> sequence(List<String> texts) {

@@ -3,6 +3,7 @@ package computer.autonet.service.node;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import computer.autonet.adapter.lease.CassandraLease;
+import computer.autonet.adapter.lease.LeaseHolding;
 import computer.autonet.base.Causes;
 import computer.autonet.service.settings.MemberSettings;
 import java.time.Duration;
@@ -35,6 +36,9 @@ final class Joining {
     /** A slower answer may be the first after a stall, in which the leases of running members have expired. */
     private static final Duration PROMPT = Duration.ofSeconds(3);
 
+    /** More looks than the lease of a crashed run outlasts. */
+    private static final int TWIN_LOOKS = 15;
+
     /** What a member's name as the owner of a lease has before its HOST:PORT. */
     private static final String MEMBER = Node.SYSTEM + "@";
 
@@ -50,6 +54,7 @@ final class Joining {
     private final Set<Address> asked = new LinkedHashSet<>();
     private boolean forming;
     private boolean warned;
+    private int twinLooks;
 
     private Joining(ActorSystem<?> system, List<Address> seeds, boolean wasMember, MemberLease membership) {
         this.system = system;
@@ -79,8 +84,22 @@ final class Joining {
         return membership::strangers;
     }
 
+    /** This node has no member's lease yet, so one in its name is of a crashed run, or of a twin on another machine. */
     private CompletionStage<List<String>> otherHolders() {
-        return CassandraLease.otherOwners((ExtendedActorSystem) Adapter.toClassic(system), self.hostPort());
+        return CassandraLease.holdings((ExtendedActorSystem) Adapter.toClassic(system))
+                .thenApply(holdings -> {
+                    List<String> others = holdings.stream()
+                            .filter(holding -> !holding.owner().equals(self.hostPort())
+                                    || holding.lease().equals(MemberLease.name(self)))
+                            .map(LeaseHolding::owner)
+                            .distinct()
+                            .toList();
+                    if (others.contains(self.hostPort()) && ++twinLooks == TWIN_LOOKS) {
+                        LOG.warn("ADDRESS_TAKEN: another running node uses this keyspace as " + ClusterView.place(self)
+                                + "; stop it, or give each node an address at which the other reaches it");
+                    }
+                    return others;
+                });
     }
 
     private void look() {

@@ -46,6 +46,11 @@ record JournalErrors(JournalSettings settings) {
                         + " what it held, delete " + directory);
     }
 
+    String embeddedUnused(Path directory) {
+        return "JOURNAL_UNUSED: the embedded journal in " + directory + " is no longer read; unless " + settings.name()
+                + " was restored from it, stop the node and see docs/operate/recovery.md";
+    }
+
     String keyspaceCreated() {
         return "KEYSPACE_NEW: " + settings.name() + " does not exist, although this data folder was used before;"
                 + " unless you want an empty journal, stop the node and correct autonet.cassandra";

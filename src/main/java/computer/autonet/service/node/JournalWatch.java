@@ -1,6 +1,7 @@
 package computer.autonet.service.node;
 
 import com.typesafe.config.Config;
+import computer.autonet.adapter.journal.CassandraHeartbeats;
 import computer.autonet.adapter.journal.EmbeddedHeartbeats;
 import computer.autonet.adapter.journal.JournalHeartbeats;
 import computer.autonet.adapter.lease.Leases;
@@ -85,6 +86,9 @@ final class JournalWatch implements Fencing {
     static JournalWatch start(JournalSettings settings, ActorSystem<?> system, String run) throws IOException {
         JournalHeartbeats heartbeats = settings.heartbeats(system);
         Optional<JournalNote> note = JournalNote.read(settings);
+        if (note.isEmpty() && heartbeats instanceof CassandraHeartbeats keyspace) {
+            checkEarlierEmbedded(settings, keyspace);
+        }
         ExecutorService disk = Executors.newSingleThreadExecutor(DaemonThreads.named("autonet-journal-note"));
         ScheduledExecutorService timer =
                 Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-journal-check"));
@@ -112,6 +116,20 @@ final class JournalWatch implements Fencing {
         var watch = new JournalWatch(settings, heartbeats, guard, system);
         watch.warnings().forEach(LOG::warn);
         return watch;
+    }
+
+    /** An earlier release may have restored that journal into the keyspace without leaving a label, so events only cause a warning. */
+    private static void checkEarlierEmbedded(JournalSettings settings, CassandraHeartbeats keyspace)
+            throws IOException {
+        Path embedded = settings.data().resolve("journal");
+        if (!EmbeddedHeartbeats.isOfEarlierRelease(embedded, settings.network())) {
+            return;
+        }
+        var errors = new JournalErrors(settings);
+        if (!Database.retrying(keyspace::hasEvents)) {
+            throw errors.embeddedLeftBehind(embedded);
+        }
+        LOG.warn(errors.embeddedUnused(embedded));
     }
 
     JournalHeartbeats heartbeats() {

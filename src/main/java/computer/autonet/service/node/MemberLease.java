@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -43,8 +44,11 @@ final class MemberLease {
     MemberLease(ActorSystem<?> system) {
         this.system = system;
         this.cluster = Cluster.get(system);
-        this.lease = releasedAtTheEnd(
-                system, PREFIX + ClusterView.place(cluster.selfMember().address()));
+        this.lease = releasedAtTheEnd(system, name(cluster.selfMember().address()));
+    }
+
+    static String name(Address member) {
+        return PREFIX + ClusterView.place(member);
     }
 
     /** A lease in this node's name, as Pekko's own are. */

@@ -44,6 +44,13 @@ public final class TurnedAway {
         CoordinatedShutdown.get(system).runAll(new Stopped(why));
     }
 
+    /** Ends a node without an error, so that the node command starts it again, as after it was cut off. */
+    static void tryAgain(ActorSystem<?> system) {
+        CoordinatedShutdown.get(system).runAll(new TryAgain());
+    }
+
+    private record TryAgain() implements CoordinatedShutdown.Reason {}
+
     private record Stopped(UserError why) implements CoordinatedShutdown.Reason {}
 
     private static Optional<UserError> explained(CoordinatedShutdown.Reason reason) {
