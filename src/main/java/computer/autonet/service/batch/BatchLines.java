@@ -11,14 +11,17 @@ import computer.autonet.base.CodedException;
 import computer.autonet.engine.batch.BatchRow;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TextLines;
 import computer.autonet.ml.inference.MarketJson;
+import computer.autonet.port.training.ModelFiles;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +35,9 @@ import java.util.function.Function;
 final class BatchLines {
     /** The server's limit for a body. */
     private static final int MAX_LINE_CHARS = 8 << 20;
+
+    /** The lines that decide a file's kind. The very first may be a bad one. */
+    private static final int FIRST_LINES = 10;
 
     private static final String CUSTOM_ID = "custom_id";
     private static final String BODY = "body";
@@ -59,11 +65,27 @@ final class BatchLines {
 
     private BatchLines() {}
 
-    /** The first lines may be the bad ones. */
     static boolean areIn(DataFile file) {
-        return TextLines.first(file, 10).stream()
+        return TextLines.first(file, FIRST_LINES).stream()
                 .map(BatchLines::fields)
                 .anyMatch(fields -> fields.containsKey(CUSTOM_ID) && fields.containsKey(BODY));
+    }
+
+    /** Whether one of the first lines asks for embeddings. A pipe is left unread, and faults are left to the job's reader. */
+    static boolean askForEmbeddings(ModelFiles.InputFile input) {
+        if (!Files.isRegularFile(input.path())) {
+            return false;
+        }
+        try {
+            var file = new DataFile(
+                    input.path(), input.path().toString(), FileOptions.of(input.encoding(), input.sheet()), note -> {});
+            return TextLines.first(file, FIRST_LINES).stream()
+                    .map(BatchLines::fields)
+                    .anyMatch(fields -> fields.containsKey(CUSTOM_ID)
+                            && fields.getOrDefault(URL, "").endsWith("/embeddings"));
+        } catch (CodedException unreadable) {
+            return false;
+        }
     }
 
     /** The outer fields of a line as far as it can be read, with the text of their scalar values. */

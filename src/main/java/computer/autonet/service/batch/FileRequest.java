@@ -46,9 +46,9 @@ public record FileRequest(
         return new FileRequest(input, output, embed, prompts, builtIn, settings);
     }
 
-    /** What selects the function of a pretrained encoder. */
+    /** What selects the function of a pretrained encoder. Batch lines can ask a model with a head for its vectors. */
     public EncoderUse use() {
-        return encoder.use(embed);
+        return encoder.use(embed || BatchLines.askForEmbeddings(input));
     }
 
     boolean keepGoing() {

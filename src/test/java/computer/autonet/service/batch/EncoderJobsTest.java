@@ -83,6 +83,20 @@ class EncoderJobsTest {
     }
 
     @Test
+    void aClassifierAnswersBatchLinesForEmbeddingsWithoutAFlag() throws IOException {
+        Path model = TinyHeads.classifier(folder.resolve("model"));
+        Path input = file("in.jsonl", """
+                {"custom_id": "a", "method": "POST", "url": "/v1/embeddings", "body": {"input": "good film"}}
+                """);
+        LocalModels.predict(model, input, "--out", folder.resolve("plain.jsonl"));
+        LocalModels.predict(model, input, "--embed", "--out", folder.resolve("embed.jsonl"));
+
+        assertThat(folder.resolve("plain.jsonl")).hasSameBinaryContentAs(folder.resolve("embed.jsonl"));
+        assertThat(JSON.readTree(folder.resolve("plain.jsonl").toFile()).at("/response/body/data/0/embedding"))
+                .hasSize(16);
+    }
+
+    @Test
     void aMultiLabelClassifierGivesEachLabelAboveOneHalf() throws IOException {
         Path model = TinyHeads.classifier(folder.resolve("model"));
         TinyCheckpoint.editConfig(model, "\"problem_type\": \"multi_label_classification\"");
