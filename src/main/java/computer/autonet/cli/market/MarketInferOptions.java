@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.cli.project.BuiltInPredictions;
 import computer.autonet.cli.project.InferenceSource;
+import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.inference.MarketJson;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.service.batch.BatchOrder;
@@ -147,16 +149,22 @@ public final class MarketInferOptions implements InferenceSource {
                     cache.settings(),
                     caller.isPresent() ? caller.get()::progress : call.output()::progress);
             JobModel found = new JobModels(purchase, threads, context.trainer())
-                    .find(
-                            Optional.ofNullable(model),
-                            call.round(),
-                            text.quantization(),
-                            encoder.settings().use(text.embeds()));
+                    .find(Optional.ofNullable(model), call.round(), text.quantization(), use(call, request.isEmpty()));
             request.ifPresentOrElse(
                     new SinglePurchase(purchase, found, call.output(), prompt != null)::run,
                     () -> runFile(call, purchase, found));
         }
         return OptionalInt.of(0);
+    }
+
+    /** Only a model that is named here can take its function from the file. */
+    private EncoderUse use(Invocation call, boolean readsFile) {
+        Optional<Path> file = model == null || !readsFile
+                ? Optional.empty()
+                : caller.map(own -> own.path(call.input())).or(() -> PathNames.existing(call.input()));
+        return file.map(path ->
+                        encoder.settings().use(text.embeds(), call.options().file(path)))
+                .orElseGet(() -> encoder.settings().use(text.embeds()));
     }
 
     private void requireEffective(GivenFlags flags) {

@@ -1,6 +1,7 @@
 package computer.autonet.service.batch;
 
 import computer.autonet.ml.inference.EncoderUse;
+import computer.autonet.port.training.ModelFiles;
 import computer.autonet.support.UserError;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -43,6 +44,11 @@ public record EncoderSettings(
     /** What decides the function, given whether the user asks for vectors. */
     public EncoderUse use(boolean embed) {
         return new EncoderUse(embed, normalize, prefix.isPresent());
+    }
+
+    /** The same for a file, whose batch lines can ask a model with a head for its vectors. */
+    public EncoderUse use(boolean embed, ModelFiles.InputFile input) {
+        return use(embed || BatchLines.askForEmbeddings(input));
     }
 
     /** Whether a setting is given that applies only to the vectors of texts. */

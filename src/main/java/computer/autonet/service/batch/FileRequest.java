@@ -46,9 +46,9 @@ public record FileRequest(
         return new FileRequest(input, output, embed, prompts, builtIn, settings);
     }
 
-    /** What selects the function of a pretrained encoder. Batch lines can ask a model with a head for its vectors. */
+    /** What selects the function of a pretrained encoder. */
     public EncoderUse use() {
-        return encoder.use(embed || BatchLines.askForEmbeddings(input));
+        return encoder.use(embed, input);
     }
 
     boolean keepGoing() {
