@@ -13,6 +13,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RemoteGateway;
@@ -156,12 +157,15 @@ class NodeFoldersCompatTest {
         }
     }
 
-    /** STAKE-07: the owner's whole balance backs two projects in a row. */
+    /** STAKE-07: the owner's whole balance and its released stakes back two projects in a row. */
     private void assertReusesAStake(NetworkClient client, ProcessId account) throws IOException {
         SigningKey owner = TinyProject.owner(folder.resolve("net"));
         Supplier<AccountState> state = () ->
                 Local.await(client.account(owner.identity().address()), 120).state();
-        Amount stake = state.get().balance();
+        Amount stake = state.get().locks().values().stream()
+                .filter(lock -> lock.released() && lock.holder().kind() == Kind.PROJECT)
+                .map(lock -> lock.amount())
+                .reduce(state.get().balance(), Amount::plus);
         var terms = new ProjectTerms(
                 "reuse",
                 new Recipe("mlp", 8, 8, 10, 1, 20, 32, 1_000, 10),
