@@ -247,9 +247,13 @@ class RollingUpgradeTest {
                 .asInt();
     }
 
-    /** The old worker's successor sells, with the same key and folder. */
+    /** The old worker's successor sells, with the same key and folder. Without a profile, it must be told its court. */
     private void runBatchJob(ProcessId project) throws IOException, InterruptedException {
-        Forked seller = start("seller", worker("solver-1", "--auto"));
+        String court = "--court="
+                + run("court", "create", "--name=disputes", as("owner", "owner"))
+                        .required("court")
+                        .asText();
+        Forked seller = start("seller", worker("solver-1", "--auto", court));
         Path bought = folder.resolve("bought.csv");
         Path local = folder.resolve("local.csv");
 
@@ -260,6 +264,7 @@ class RollingUpgradeTest {
                 "--out=" + bought,
                 "--budget=1",
                 "--journal=" + folder.resolve("jobs"),
+                court,
                 as("owner", "owner"));
         run("predict", folder.resolve("model"), PENGUINS, "--out=" + local);
 
