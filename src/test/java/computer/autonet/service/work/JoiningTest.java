@@ -464,13 +464,17 @@ class JoiningTest {
 
     @Test
     void join12ACrowdedProjectIsJoinedOnlyWithAWinningTicket() {
-        List<ProcessId> projects =
-                Stream.generate(() -> project(100, 100)).limit(9).toList();
-        projects.forEach(project -> CROWD.forEach(other -> stake(other, project, Role.SOLVER)));
-        List<ProcessId> won = projects.stream()
-                .filter(project -> RosterTicket.of(ME, project, Role.SOLVER).value() < 1.0 / 3)
-                .toList();
-        assertThat(won).hasSizeBetween(1, 8);
+        List<ProcessId> projects = new ArrayList<>();
+        List<ProcessId> won = new ArrayList<>();
+        // Tickets follow from the network's id, which each rules version changes.
+        while (won.isEmpty() || won.size() == projects.size()) {
+            ProcessId project = project(100, 100);
+            CROWD.forEach(other -> stake(other, project, Role.SOLVER));
+            projects.add(project);
+            if (RosterTicket.of(ME, project, Role.SOLVER).value() < 1.0 / 3) {
+                won.add(project);
+            }
+        }
 
         scan(joiner("0", ""), 0);
 
