@@ -357,9 +357,21 @@ public final class Node implements AutoCloseable {
     }
 
     private static void stop(ActorSystem<?> system, ExecutorService threads, LogFile log) {
-        system.terminate();
+        terminate(system);
         threads.shutdownNow();
         log.close();
+    }
+
+    /** Waits, because the journal and the data folder stay locked until the system has ended. */
+    private static void terminate(ActorSystem<?> system) {
+        system.terminate();
+        try {
+            system.getWhenTerminated().toCompletableFuture().get(30, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (Exception e) {
+            LOG.warn("the node did not stop cleanly; its journal is safe", e);
+        }
     }
 
     /** NODE-10: at its configured address. */
@@ -633,14 +645,7 @@ public final class Node implements AutoCloseable {
         maintenance.close();
         images.close();
         metrics.close();
-        system.terminate();
-        try {
-            system.getWhenTerminated().toCompletableFuture().get(30, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (Exception e) {
-            LOG.warn("the node did not stop cleanly; its journal is safe", e);
-        }
+        terminate(system);
         storage.close();
         threads.shutdownNow();
         log.close();
