@@ -110,6 +110,12 @@ public enum Parameter {
 
     /** The least that somebody sends to an account for the first time: what the row costs that is kept about it for good. */
     FIRST_PAYMENT(Unit.ATN, 1_000, 0, atn(1_000)),
+    /** Withheld from earnings, for the validators (FEE-01). */
+    NETWORK_FEE(Unit.SHARE, percent(2), 0, percent(10), 6),
+    /** The shortest time between two payouts to the validators, before the network's time divisor (FEE-04). */
+    PAYOUT_INTERVAL(Unit.TIME, 3_600_000, 1_000, days(30), 6),
+    /** What an account pays for each process that it creates (ACC-25). */
+    CREATION_PRICE(Unit.ATN, 0, 0, atn(1_000), 6),
     /** What it costs to put an amendment before the guardians, for all but themselves. */
     AMENDMENT_FEE(Unit.ATN, atn(10), 0, atn(1_000_000)),
     /** What a false report of a project costs (REPORT-05). */
