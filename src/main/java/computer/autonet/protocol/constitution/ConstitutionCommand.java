@@ -8,6 +8,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Backed;
 import computer.autonet.protocol.account.Backing;
+import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.charter.Majority;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
@@ -19,6 +20,7 @@ import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.OwnersAct;
 import computer.autonet.protocol.process.Refusal;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -212,8 +214,20 @@ public sealed interface ConstitutionCommand extends Command {
         }
     }
 
-    /** From the court that hears reports: its named jurors have ruled against a project (REPORT-06). */
-    record Ban(ProcessId project, ProcessId trial) implements ConstitutionCommand {
+    /**
+     * From the court that hears reports: its named jurors have ruled against a project (REPORT-06).
+     *
+     * @param fees of the jurors, for the project's escrow to pay (REPORT-08)
+     */
+    record Ban(ProcessId project, ProcessId trial, List<Payment> fees) implements ConstitutionCommand {
+        public Ban {
+            fees = List.copyOf(fees);
+        }
+
+        public Ban(ProcessId project, ProcessId trial) {
+            this(project, trial, List.of());
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);

@@ -395,7 +395,7 @@ public final class ConstitutionRules implements Rules<ConstitutionState, Constit
             }
             return Acts.<ConstitutionEvent>in(context)
                     .event(new ConstitutionEvent.Banned(command.project()))
-                    .send(command.project(), new ProjectCommand.Ban(command.trial()))
+                    .send(command.project(), new ProjectCommand.Ban(command.trial(), command.fees()))
                     .accept();
         }
 

@@ -11,6 +11,7 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Backed;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.Founding;
+import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.agreement.AgreementTerms;
 import computer.autonet.protocol.challenge.Challenge;
 import computer.autonet.protocol.challenge.ChallengeRuling;
@@ -414,8 +415,20 @@ public sealed interface ProjectCommand extends Command {
         }
     }
 
-    /** From the constitution: this trial has finally ruled against the project. */
-    record Ban(ProcessId trial) implements ProjectCommand {
+    /**
+     * From the constitution: this trial has finally ruled against the project.
+     *
+     * @param fees of its jurors, for the escrow to pay (PROJ-37)
+     */
+    record Ban(ProcessId trial, List<Payment> fees) implements ProjectCommand {
+        public Ban {
+            fees = List.copyOf(fees);
+        }
+
+        public Ban(ProcessId trial) {
+            this(trial, List.of());
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);

@@ -6,6 +6,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.challenge.ChallengeAdmitted;
 import computer.autonet.protocol.challenge.ChallengeRuling;
 import computer.autonet.protocol.challenge.ChallengeVerdict;
@@ -36,8 +37,17 @@ public sealed interface ProjectEvent extends Event {
         return type.cast(stage);
     }
 
-    /** @param funds on their way to the escrow */
-    record Founded(Identity owner, ProjectTerms terms, Amount funds, boolean reportable) implements ProjectEvent {
+    /**
+     * @param funds on their way to the escrow
+     * @param paysJurors whether the escrow pays the jurors of a ban (PROJ-37)
+     */
+    record Founded(Identity owner, ProjectTerms terms, Amount funds, boolean reportable, boolean paysJurors)
+            implements ProjectEvent {
+        /** A project that pays no jurors. */
+        public Founded(Identity owner, ProjectTerms terms, Amount funds, boolean reportable) {
+            this(owner, terms, funds, reportable, false);
+        }
+
         /** A project that cannot be reported. */
         public Founded(Identity owner, ProjectTerms terms, Amount funds) {
             this(owner, terms, funds, false);
@@ -63,7 +73,8 @@ public sealed interface ProjectEvent extends Event {
                     Optional.empty(),
                     Optional.empty(),
                     reportable,
-                    Optional.empty());
+                    Optional.empty(),
+                    paysJurors ? Optional.of(JurorFees.NONE) : Optional.empty());
         }
     }
 
@@ -707,6 +718,26 @@ public sealed interface ProjectEvent extends Event {
         @Override
         public ProjectState evolve(ProjectState state) {
             return founded(state, this).banned(trial);
+        }
+    }
+
+    /** The fees of the jurors who banned the project. */
+    record JurorsOwed(List<Payment> fees) implements ProjectEvent {
+        public JurorsOwed {
+            fees = List.copyOf(fees);
+        }
+
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).with(new JurorFees(fees));
+        }
+    }
+
+    /** The escrow is told to pay those fees. */
+    record JurorsPaid() implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).with(JurorFees.NONE);
         }
     }
 }

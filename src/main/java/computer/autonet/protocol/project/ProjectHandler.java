@@ -242,6 +242,7 @@ record ProjectHandler(ProjectState.Founded state, Context context)
         return unlessBannable().orElseGet(() -> {
             var progress = progress();
             progress.record(new ProjectEvent.Banned(command.trial()));
+            JurorFees.charge(progress, command.fees());
             progress.close();
             return progress.accepted();
         });

@@ -75,7 +75,11 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
                 .map(Backing::amount)
                 .orElse(Amount.ZERO);
         acts.event(new ProjectEvent.Founded(
-                command.owner(), command.terms(), funds, RulesFeature.PROJECT_REPORTS.isEnacted(context.law())));
+                command.owner(),
+                command.terms(),
+                funds,
+                RulesFeature.PROJECT_REPORTS.isEnacted(context.law()),
+                RulesFeature.FAIR_REPORTS.isEnacted(context.law())));
         long joining =
                 command.terms().joiningTime(context.genesis().timeDivisor()).toMillis();
         if (joining > 0) {
@@ -132,11 +136,17 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
             ProjectState state, Command ours, List<Event> events, Context context) {
         var progress = new ProjectTransition((ProjectState.Founded) state, context);
         var draws = new Draws(progress);
-        if (ours instanceof AccountCommand.Lock) {
+        if (ours instanceof AccountCommand.Lock request) {
             events.stream()
                     .filter(AccountEvent.Locked.class::isInstance)
                     .map(AccountEvent.Locked.class::cast)
-                    .forEach(reward -> rewardLocked(progress, reward.lock()));
+                    .forEach(locked -> {
+                        if (JurorFees.isRequest(request)) {
+                            JurorFees.onLocked(progress, locked.lock());
+                        } else {
+                            rewardLocked(progress, locked.lock());
+                        }
+                    });
         } else if (ours instanceof SolverCommand.Assign assign) {
             draws.solverAccepts(assign);
         } else if (ours instanceof CoordinatorCommand.Seat seat) {

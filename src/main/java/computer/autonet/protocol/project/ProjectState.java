@@ -42,6 +42,7 @@ public sealed interface ProjectState {
      * @param bountyLedger present once a bounty has been locked
      * @param reportable whether the constitution's court can ban the project (PROJ-35)
      * @param bannedBy the trial that did so
+     * @param jurorFees present if the escrow pays the jurors of a ban (PROJ-37)
      */
     record Founded(
             Identity owner,
@@ -61,7 +62,8 @@ public sealed interface ProjectState {
             Optional<ScalingState> scaling,
             Optional<BountyLedger> bountyLedger,
             boolean reportable,
-            Optional<ProcessId> bannedBy)
+            Optional<ProcessId> bannedBy,
+            Optional<JurorFees> jurorFees)
             implements ProjectState {
         /** PROJ-03: what is kept of the past here; the log has all of it. One has up to 4.5 KB, and a state is sent whole. */
         public static final int MAX_SUMMARIES = 100;
@@ -76,6 +78,48 @@ public sealed interface ProjectState {
             summaries = List.copyOf(summaries);
             models = List.copyOf(models);
             truths = List.copyOf(truths);
+        }
+
+        /** A project that pays no jurors. */
+        public Founded(
+                Identity owner,
+                ProjectTerms terms,
+                Escrow escrow,
+                SortedMap<MemberKey, Member> roster,
+                SortedMap<MemberKey, Member> frozen,
+                List<Identity> turns,
+                int round,
+                int attempt,
+                long lapsesMillis,
+                Stage stage,
+                List<RoundSummary> summaries,
+                List<BlobId> models,
+                List<BlobId> truths,
+                Optional<RoundFinality> finality,
+                Optional<ScalingState> scaling,
+                Optional<BountyLedger> bountyLedger,
+                boolean reportable,
+                Optional<ProcessId> bannedBy) {
+            this(
+                    owner,
+                    terms,
+                    escrow,
+                    roster,
+                    frozen,
+                    turns,
+                    round,
+                    attempt,
+                    lapsesMillis,
+                    stage,
+                    summaries,
+                    models,
+                    truths,
+                    finality,
+                    scaling,
+                    bountyLedger,
+                    reportable,
+                    bannedBy,
+                    Optional.empty());
         }
 
         /** A project without a bounty, which cannot be reported. */
@@ -251,6 +295,10 @@ public sealed interface ProjectState {
 
         Founded banned(ProcessId trial) {
             return copy(next -> next.bannedBy = Optional.of(trial));
+        }
+
+        Founded with(JurorFees fees) {
+            return copy(next -> next.jurorFees = Optional.of(fees));
         }
 
         /** CHECK-12: the round whose model a market serves by default; 0 if there is none. */

@@ -25,6 +25,7 @@ final class ProjectStateBuilder {
     Optional<ScalingState> scaling;
     Optional<BountyLedger> bountyLedger;
     Optional<ProcessId> bannedBy;
+    Optional<JurorFees> jurorFees;
 
     ProjectStateBuilder(ProjectState.Founded from) {
         this.from = from;
@@ -43,6 +44,7 @@ final class ProjectStateBuilder {
         scaling = from.scaling();
         bountyLedger = from.bountyLedger();
         bannedBy = from.bannedBy();
+        jurorFees = from.jurorFees();
     }
 
     ProjectState.Founded build() {
@@ -64,6 +66,7 @@ final class ProjectStateBuilder {
                 scaling,
                 bountyLedger,
                 from.reportable(),
-                bannedBy);
+                bannedBy,
+                jurorFees);
     }
 }

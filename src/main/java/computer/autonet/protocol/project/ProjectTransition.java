@@ -327,6 +327,7 @@ final class ProjectTransition {
 
     void sweep() {
         RoundPolicies.pay(state.terms()).beforeSweep(this);
+        JurorFees.lockBeforeSweep(this);
         send(escrow(), new AccountCommand.Sweep(state.owner().address()));
     }
 }
