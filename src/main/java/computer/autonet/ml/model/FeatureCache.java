@@ -13,18 +13,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-/**
- * Caches the output of a model's frozen layers by example, in up to a tenth of the heap. A full cache keeps its entries:
- * training cycles through its data, so evicting the oldest would miss every time.
- */
+/** Caches the output of a model's frozen layers by example, in a {@link FeatureStore} of a tenth of the heap. */
 public final class FeatureCache {
     private static final int ENTRY_OVERHEAD = 160;
 
     /** Back ends round differently, so they share no entries. */
     private record Key(Class<?> backend, BlobId example) {}
 
-    private final Map<Key, float[]> features = new HashMap<>();
-    private long bytesLeft = maxBytes();
+    private final FeatureStore<Key> store = new FeatureStore<>(maxBytes(), key -> 0);
 
     /** Hashing an image takes longer than a head's training step on it, so the ids of the latest set are kept. */
     private WeakReference<EncodedExamples> latest = new WeakReference<>(null);
@@ -51,24 +47,26 @@ public final class FeatureCache {
         List<Key> keys = Arrays.stream(indices)
                 .mapToObj(index -> new Key(ops.getClass(), id(examples, index)))
                 .toList();
+        store.use(examples.id());
+        Map<Key, float[]> found = new HashMap<>();
         Map<Key, Integer> missing = new LinkedHashMap<>();
         for (int i = 0; i < indices.length; i++) {
-            if (!features.containsKey(keys.get(i))) {
-                missing.put(keys.get(i), indices[i]);
-            }
+            Key key = keys.get(i);
+            int index = indices[i];
+            store.find(key).ifPresentOrElse(row -> found.put(key, row), () -> missing.put(key, index));
         }
-        Map<Key, float[]> computed = new HashMap<>();
         if (!missing.isEmpty()) {
             Iterator<float[]> rows = compute.apply(missing.values().stream()
                             .mapToInt(Integer::intValue)
                             .toArray())
                     .iterator();
-            missing.keySet().forEach(key -> computed.put(key, rows.next()));
-            computed.forEach(this::remember);
+            for (Key key : missing.keySet()) {
+                float[] row = rows.next();
+                found.put(key, row);
+                store.put(key, row);
+            }
         }
-        return keys.stream()
-                .map(key -> Objects.requireNonNullElseGet(features.get(key), () -> computed.get(key)))
-                .toList();
+        return keys.stream().map(key -> Objects.requireNonNull(found.get(key))).toList();
     }
 
     private BlobId id(EncodedExamples examples, int index) {
@@ -78,13 +76,5 @@ public final class FeatureCache {
         }
         return latestIds.computeIfAbsent(
                 index, absent -> examples.select(new int[] {index}).id());
-    }
-
-    private void remember(Key key, float[] row) {
-        long bytes = entryBytes(row.length);
-        if (bytes <= bytesLeft) {
-            features.put(key, row);
-            bytesLeft -= bytes;
-        }
     }
 }

@@ -23,6 +23,7 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -36,12 +37,14 @@ enum WorkSample implements Supplier<Map<String, Double>> {
     CNN("cnn"),
     FROZEN_TEXT("bert"),
     FROZEN_TEXT_BEYOND_CACHE("bert"),
+    FROZEN_TEXT_AFTER_ANOTHER_PROJECT("bert"),
     TEXTS_LONGER_THAN_DECLARED("bert"),
     TEXT_AND_TABLE("bert"),
     LORA_TEXT("bert"),
     RESNET("vision"),
     VIT("vision"),
     VIT_BEYOND_CACHE("vision"),
+    VIT_AFTER_ANOTHER_PROJECT("vision"),
     GRAPH("onnx"),
     GRAPH_HEAD("onnx"),
     GRAPH_HEAD_BEYOND_CACHE("onnx"),
@@ -56,6 +59,11 @@ enum WorkSample implements Supplier<Map<String, Double>> {
     private static final int SEGMENT_STEPS = 2;
     private static final int BATCH = 8;
 
+    /** Holds a sample's shard and validation set, and fewer than {@link #FOREIGN_EXAMPLES} examples. */
+    private static final int SMALL_CACHE = 30_000;
+
+    private static final int FOREIGN_EXAMPLES = 250;
+
     final String family;
 
     WorkSample(String family) {
@@ -66,7 +74,8 @@ enum WorkSample implements Supplier<Map<String, Double>> {
         return switch (this) {
             case MLP -> SampleModel.TABLE.design();
             case CNN -> SampleModel.IMAGE.design();
-            case FROZEN_TEXT, FROZEN_TEXT_BEYOND_CACHE -> SampleModel.FROZEN_TEXT.design();
+            case FROZEN_TEXT, FROZEN_TEXT_BEYOND_CACHE, FROZEN_TEXT_AFTER_ANOTHER_PROJECT ->
+                SampleModel.FROZEN_TEXT.design();
             case TEXTS_LONGER_THAN_DECLARED ->
                 new BertFamily()
                         .withRandomWeights(
@@ -78,7 +87,7 @@ enum WorkSample implements Supplier<Map<String, Double>> {
             case TEXT_AND_TABLE -> SampleModel.TEXT_AND_TABLE.design();
             case LORA_TEXT -> SampleModel.LORA_TEXT.design();
             case RESNET -> SampleModel.FROZEN_RESNET.design();
-            case VIT, VIT_BEYOND_CACHE -> SampleModel.FROZEN_VIT.design();
+            case VIT, VIT_BEYOND_CACHE, VIT_AFTER_ANOTHER_PROJECT -> SampleModel.FROZEN_VIT.design();
             case GRAPH -> SampleModel.GRAPH.design();
             case GRAPH_HEAD, GRAPH_HEAD_BEYOND_CACHE ->
                 new OnnxFamily().design(SampleModel.GRAPH.examples(8), SampleGraphs.allKernels(13, 4), "fc.*");
@@ -119,7 +128,7 @@ enum WorkSample implements Supplier<Map<String, Double>> {
         // The estimate for trees has constants for a real core. Elsewhere a slow one shortens the timing, and dwarfs
         // fixed allowances.
         Machine.nanosPerBranch = this == TREES ? 2 : this == GRPO ? 1_000_000 : 1_000;
-        Machine.cacheBytes = name().endsWith("BEYOND_CACHE") ? 1_000 : 1 << 24;
+        Machine.cacheBytes = name().endsWith("BEYOND_CACHE") ? 1_000 : followsAnotherProject() ? SMALL_CACHE : 1 << 24;
         Design design = design();
         ModelManifest model = design.manifest();
         if (!model.family().equals(family)) {
@@ -155,14 +164,26 @@ enum WorkSample implements Supplier<Map<String, Double>> {
                 "further validation", times.repeatedValidationMillis() / (both.millis() - first.millis()));
     }
 
+    private boolean followsAnotherProject() {
+        return name().endsWith("AFTER_ANOTHER_PROJECT");
+    }
+
     private record Counted<T>(T result, double millis) {}
 
-    /** Runs a duty on a machine that has opened the model, and has cached nothing. */
-    private static <T> Counted<T> cold(Design design, Function<Trainer, CompletionStage<T>> duty) {
+    /** Runs a duty on a machine that has opened the model, and has cached none of the sample's examples. */
+    private <T> Counted<T> cold(Design design, Function<Trainer, CompletionStage<T>> duty) {
         DispatchingTrainer machine = DispatchingTrainer.withLazyPyTorch(1);
         try {
             Trainer trainer = machine.withBlobs(BlobSource.of(design.frozen().values()));
             trainer.warmUp(design.manifest()).toCompletableFuture().join();
+            if (followsAnotherProject()) {
+                ModelManifest model = design.manifest();
+                float[] ones = new float[model.parameterCount()];
+                Arrays.fill(ones, 1);
+                trainer.measure(model, ones, RandomExamples.of(model.schema(), FOREIGN_EXAMPLES, 4))
+                        .toCompletableFuture()
+                        .join();
+            }
             long before = Machine.nanos;
             T result = duty.apply(trainer).toCompletableFuture().join();
             return new Counted<>(result, (Machine.nanos - before) / 1e6);

@@ -7,6 +7,7 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelTiming;
 import computer.autonet.port.training.StepTimer;
 import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.TaskProposers;
@@ -90,7 +91,7 @@ public record DutyTimes(TrainingPlan plan, DatasetSize size, ModelTiming timing,
                         + BoostingTime.millis(plan.model(), (long) size.shard(), (int) steps));
     }
 
-    /** The passes through frozen layers that timed steps leave out. A full cache takes no more entries, so every draw may miss. */
+    /** The passes through frozen layers that timed steps leave out. If the data exceeds the cache, every draw may miss. */
     private double embeddedExamples(long steps) {
         if (cacheCapacity().isEmpty()) {
             return 0;
@@ -139,6 +140,14 @@ public record DutyTimes(TrainingPlan plan, DatasetSize size, ModelTiming timing,
         VerificationPolicy verification = RoundPolicies.verification(terms);
         return voteMillis(
                 terms, verification.maxReplayedSteps(), AverageSelector.groups(verification, terms.solvers()) + 1);
+    }
+
+    /** Scoring solvers' updates on proposers' sets of the largest size (PROJ-29). Each set is new, so none is cached at first. */
+    long heldOutMillis(ProjectTerms terms, Law law) {
+        int examples = terms.truths() * terms.phases().examples(law, terms.recipe(), terms.solvers(), terms.truths());
+        var sets = new DutyTimes(plan, size.withValidation(examples, false), timing, slowdown);
+        return sets.validationMillis()
+                + (UpdateEvaluator.maxModels(terms.solvers()) - 1) * sets.repeatedValidationMillis();
     }
 
     private long voteMillis(ProjectTerms terms, long stepsPerUpdate, int furtherValidations) {

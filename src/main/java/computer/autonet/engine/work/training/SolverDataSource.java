@@ -89,6 +89,11 @@ abstract sealed class SolverDataSource extends TrainingSource permits PledgedDat
     abstract Measurement measurement(ParticipantContext context);
 
     @Override
+    boolean scoresUpdates() {
+        return !fitsWeights();
+    }
+
+    @Override
     Examples replayOrder(Examples examples) {
         return examples.canonical();
     }

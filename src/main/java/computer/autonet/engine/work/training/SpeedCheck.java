@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Times a participant's machine before it stakes, and refuses a project if it would miss a {@link TimeLimit} (WORK-25). */
 public final class SpeedCheck {
@@ -54,7 +55,8 @@ public final class SpeedCheck {
             }
         }
         return computes(terms)
-                ? measure(terms, size, nextRun()).thenAccept(times -> judge(terms, times))
+                ? measure(terms, size, nextRun())
+                        .thenCompose(times -> limits(terms, times).thenAccept(limits -> judge(limits, times)))
                 : Duty.NOTHING;
     }
 
@@ -62,10 +64,28 @@ public final class SpeedCheck {
         return switch (context.role()) {
             case SOLVER -> true;
             case COORDINATOR ->
-                terms.repeatedSteps() > 0 || TrainingSource.of(terms).fitsWeights();
+                terms.repeatedSteps() > 0 || TrainingSource.of(terms).fitsWeights() || scoresUpdates(terms);
             case PROPOSER -> terms.taskProposers().isPresent();
             case AGGREGATOR -> false;
         };
+    }
+
+    /** The law's {@code measuring-speed} is a safe bound only for the built-in networks, for which it was chosen. */
+    private boolean scoresUpdates(ProjectTerms terms) {
+        return context.role() == Role.COORDINATOR
+                && TrainingSource.of(terms).scoresUpdates()
+                && terms.recipe().manifest().isPresent();
+    }
+
+    private CompletionStage<List<TimeLimit>> limits(ProjectTerms terms, DutyTimes times) {
+        List<TimeLimit> limits = TimeLimit.ofComputation(terms, context.role(), times);
+        return scoresUpdates(terms)
+                ? context.network()
+                        .law()
+                        .thenApply(law -> Stream.concat(
+                                        limits.stream(), Stream.of(TimeLimit.ofEvaluation(terms, law, times)))
+                                .toList())
+                : CompletableFuture.completedFuture(limits);
     }
 
     /** Throws the provisional refusal during the pause between two timings. */
@@ -85,6 +105,7 @@ public final class SpeedCheck {
                 TrainingSource.of(terms).usesDevice(context.role()) ? processors.fastest() : processors.cpu();
         boolean evaluates = DutyTimes.embeds(plan.model())
                 || TrainingSource.of(terms).fitsWeights()
+                || scoresUpdates(terms)
                 || (size.validation() > 0 && context.role() == Role.COORDINATOR);
         CompletionStage<Duration> step =
                 recent(timed.outcomes().stepTimes, run, () -> timed.trainer().stepTime(plan));
@@ -110,10 +131,8 @@ public final class SpeedCheck {
                 });
     }
 
-    private void judge(ProjectTerms terms, DutyTimes times) {
-        List<TimeLimit> missed = TimeLimit.ofComputation(terms, context.role(), times).stream()
-                .filter(TimeLimit::isMissed)
-                .toList();
+    private void judge(List<TimeLimit> limits, DutyTimes times) {
+        List<TimeLimit> missed = limits.stream().filter(TimeLimit::isMissed).toList();
         if (!missed.isEmpty()) {
             throw recordMiss(missed, times);
         }

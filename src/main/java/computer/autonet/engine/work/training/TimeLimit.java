@@ -1,6 +1,7 @@
 package computer.autonet.engine.work.training;
 
 import computer.autonet.base.Durations;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectTerms;
@@ -89,6 +90,18 @@ public record TimeLimit(long neededMillis, long allowedMillis, String cause) {
                 .ifPresent(quorum -> limits.add(quorum(
                         times.usualVoteMillis(terms), "for a vote", quorum, quorum.votingMillis(), "seal a vote")));
         return limits;
+    }
+
+    /** A seat's whole vote on solvers' data. PROJ-29 gives evaluation up to half of the phase, so less than half can stay free. */
+    static TimeLimit ofEvaluation(ProjectTerms terms, Law law, DutyTimes times) {
+        long needed = times.longestVoteMillis(terms) + times.heldOutMillis(terms, law);
+        long given = terms.phases().sealMillis();
+        return new TimeLimit(
+                needed,
+                given * 3 / 4,
+                "this machine needs " + Durations.format(needed)
+                        + " for a vote on the largest held-out sets, which is more than three quarters of the "
+                        + Durations.format(given) + " that the project gives to seal a vote");
     }
 
     private static List<TimeLimit> ofTraining(ProjectTerms terms, DutyTimes times, String act) {

@@ -127,6 +127,11 @@ public abstract sealed class TrainingSource permits OwnerDataSource, SolverDataS
         return false;
     }
 
+    /** Whether seats score each update on proposers' held-out sets (SCORE-03). */
+    boolean scoresUpdates() {
+        return false;
+    }
+
     /** Puts received examples in the order in which their solver had them. */
     abstract Examples replayOrder(Examples examples);
 

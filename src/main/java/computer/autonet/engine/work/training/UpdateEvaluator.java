@@ -89,6 +89,11 @@ public final class UpdateEvaluator {
         this.executor = executor;
     }
 
+    /** SCORE-03: the base, two models for each update, and three averages. */
+    static int maxModels(int solvers) {
+        return 1 + 2 * solvers + 3;
+    }
+
     /**
      * Measures and judges.
      *

@@ -2,6 +2,7 @@ package computer.autonet.ml.model.bert;
 
 import computer.autonet.ml.model.FeatureCache;
 import computer.autonet.ml.model.FeatureSource;
+import computer.autonet.ml.model.FeatureStore;
 import computer.autonet.ml.model.FrozenEncoder;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.ParameterLayout;
@@ -12,9 +13,7 @@ import computer.autonet.port.training.EncodedExamples;
 import java.nio.IntBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -30,10 +29,7 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
     private final int typicalTokens;
     private final ParameterLayout layout = new ParameterLayout();
     private volatile FeatureSource supplied = FeatureSource.NONE;
-    private final Map<IntBuffer, float[]> embeddings = new HashMap<>();
-
-    /** A full cache keeps what it has: training cycles through its data, where evicting old entries would miss always. */
-    private long cacheBytesLeft = FeatureCache.maxBytes();
+    private final FeatureStore<IntBuffer> embeddings = new FeatureStore<>(FeatureCache.maxBytes(), IntBuffer::capacity);
 
     BertNetwork(PooledEncoder encoder, TextHead head, int typicalTokens, int outputs) {
         this.encoder = encoder;
@@ -120,12 +116,13 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
         int width = encoder.backbone().width();
         FloatMatrix rows = FloatMatrix.zeros(sequences.size(), width);
         List<Integer> missing = new ArrayList<>();
+        embeddings.use(examples.id());
         for (int i = 0; i < sequences.size(); i++) {
-            float[] known = embeddings.get(IntBuffer.wrap(sequences.get(i)));
-            if (known == null) {
+            Optional<float[]> known = embeddings.find(IntBuffer.wrap(sequences.get(i)));
+            if (known.isEmpty()) {
                 missing.add(i);
             } else {
-                System.arraycopy(known, 0, rows.values(), i * width, width);
+                System.arraycopy(known.get(), 0, rows.values(), i * width, width);
             }
         }
         if (!missing.isEmpty()) {
@@ -135,16 +132,10 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
                     rest -> features(ops, examples, rest));
             for (int i = 0; i < missing.size(); i++) {
                 System.arraycopy(computed.get(i), 0, rows.values(), missing.get(i) * width, width);
-                remember(sequences.get(missing.get(i)), computed.get(i));
+                embeddings.put(IntBuffer.wrap(sequences.get(missing.get(i))), computed.get(i));
             }
         }
         return rows;
-    }
-
-    private void remember(int[] ids, float[] embedding) {
-        if (cacheBytesLeft > 0 && embeddings.put(IntBuffer.wrap(ids), embedding) == null) {
-            cacheBytesLeft -= FeatureCache.entryBytes(ids.length + embedding.length);
-        }
     }
 
     @Override
