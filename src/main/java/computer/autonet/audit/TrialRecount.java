@@ -6,7 +6,6 @@ import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Payload;
-import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.Matter;
 import computer.autonet.protocol.trial.Panel;
 import computer.autonet.protocol.trial.TrialCommand;
@@ -69,21 +68,17 @@ public final class TrialRecount {
             if (event instanceof TrialEvent.Ended ended) {
                 recorded = Optional.of(ended.ruling());
             } else if (event instanceof TrialEvent.Summoned summoned
-                    && matter.flatMap(Matter::report)
-                            .filter(report -> report.isLast(summoned.panel()))
-                            .isPresent()) {
-                // REPORT-04: no message summons the named jurors, and no earlier ruling survives them.
+                    && matter.orElseThrow().isNamedPanel(summoned.panel())) {
+                // No message summons the named jurors. On a report, no earlier ruling survives them (REPORT-04).
                 panel = summoned.panel();
-                counted = 0;
+                counted = matter.orElseThrow().report().isPresent() ? 0 : counted;
             }
         }
     }
 
     private void vote(Identity juror, int choice) {
         panel = new Panel(panel.seats().stream()
-                .map(seat -> seat.juror().equals(juror)
-                        ? new JurySeat(juror, seat.model(), Optional.empty(), choice, Optional.empty())
-                        : seat)
+                .map(seat -> seat.juror().equals(juror) ? seat.opened(choice, Optional.empty()) : seat)
                 .toList());
         counted = matter.orElseThrow().ruling(panel, counted);
     }

@@ -6,8 +6,11 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.genesis.Judiciary;
+import computer.autonet.protocol.trial.ReplayableModel;
 import computer.autonet.v1.GenesisFile;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,6 +41,8 @@ public final class GenesisCodec {
             file.addAllocations(allocation);
         }
         genesis.guardians().forEach(guardian -> file.addGuardians(guardian.toString()));
+        genesis.judiciary().jurors().forEach(juror -> file.addJurors(juror.toString()));
+        file.setJudge(genesis.judiciary().judgeName());
         try {
             return JsonFormat.printer().print(file) + "\n";
         } catch (InvalidProtocolBufferException e) {
@@ -96,13 +101,23 @@ public final class GenesisCodec {
                     allocations,
                     assets,
                     Identity.ofHex(file.getTreasury()),
-                    file.getGuardiansList().stream().map(Identity::ofHex).toList());
+                    file.getGuardiansList().stream().map(Identity::ofHex).toList(),
+                    new Judiciary(
+                            file.getJurorsList().stream().map(Identity::ofHex).toList(), judge(file.getJudge())));
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             if (isOfEarlierRelease(json)) {
                 throw new EarlierReleaseException("the network's genesis");
             }
             throw new CodecException("the genesis file cannot be read: " + reason(e), e);
         }
+    }
+
+    private static Optional<ReplayableModel> judge(String name) {
+        Optional<ReplayableModel> model = ReplayableModel.parse(name);
+        if (model.isEmpty() && !name.isEmpty()) {
+            throw new IllegalArgumentException("its judge is not the name of a replayable model");
+        }
+        return model;
     }
 
     /** The first line, without the name of the parser's exception: what follows is advice to its programmers. */

@@ -95,7 +95,7 @@ public final class Queries {
         return log.query(id, question).thenApply(view -> {
             if (KindCodec.of(id.kind()).existence() instanceof Existence.CreatedBy
                     && view.nextSlot() == 0
-                    && !id.equals(NetworkCourt.id(network))) {
+                    && !NetworkCourt.isFromGenesis(id, network)) {
                 throw notCreated(id);
             }
             return view;

@@ -24,6 +24,7 @@ import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SignerOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -111,13 +112,20 @@ public final class CourtCommands implements Runnable {
                             description =
                                     "Number of distinct language models required for a ruling, at least 2; 0 for human jurors.")
                     int models,
+            @Option(
+                            names = "--judge",
+                            defaultValue = "",
+                            paramLabel = "MODEL",
+                            description = "Let one replayable model rule, and the named jurors overrule it. "
+                                    + "Give its name as court show or judge exam prints it: replay:...")
+                    String judge,
             @Option(names = "--images", description = "Judges must have vision, and parties may bring images.")
                     boolean images,
             @Option(
                             names = "--juror",
                             paramLabel = "OWNER",
-                            description =
-                                    "Decides reported projects if this becomes the constitution's court; repeatable.")
+                            description = "Decides appeals against --judge, and reported projects if this becomes the "
+                                    + "constitution's court; repeatable.")
                     @Nullable
                     List<String> jurors) {
         List<Identity> named = jurors == null
@@ -133,9 +141,10 @@ public final class CourtCommands implements Runnable {
                 millis("--vote", vote),
                 millis("--vote", vote),
                 millis("--appeal", appeal),
-                models,
+                judge.isEmpty() || models != 0 ? models : 1,
                 images,
-                named);
+                named,
+                judge);
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             Receipt receipt = session.submit(
@@ -150,10 +159,10 @@ public final class CourtCommands implements Runnable {
                             "next",
                             !named.isEmpty()
                                     ? Program.called() + " law propose --title Jurors --court " + court.brief()
-                                    : models == 0
+                                    : terms.models() == 0
                                             ? Program.called() + " court enlist " + court.brief() + " --as JUROR"
-                                            : Program.called() + " judge serve --court " + court.hash()
-                                                    + " --as JUDGE --endpoint URL --model NAME"));
+                                            : Program.called() + " judge serve --court " + court.hash() + " --as JUDGE"
+                                                    + (judge.isEmpty() ? " --endpoint URL" : "") + " --model NAME"));
         }
         return 0;
     }
@@ -167,6 +176,9 @@ public final class CourtCommands implements Runnable {
     }
 
     static String judges(CourtTerms terms) {
+        if (terms.hasSingleModel()) {
+            return "one replayable language model, which the named jurors can overrule";
+        }
         return terms.models() == 0
                 ? "people"
                 : terms.models() + " language models or more" + (terms.images() ? ", with vision" : "");
@@ -246,6 +258,7 @@ public final class CourtCommands implements Runnable {
                     .with("vote", Unit.TIME.write(terms.sealMillis()))
                     .with("appeal", Unit.TIME.write(terms.appealMillis()))
                     .with("judges", judges(terms))
+                    .with("model", Optional.of(terms.judge()).filter(model -> !model.isEmpty()))
                     .with("named jurors", jurorRows(terms.jurors()))
                     .with("jurors", jurors)
                     .with("trials", trials));

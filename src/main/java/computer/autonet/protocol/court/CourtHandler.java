@@ -19,8 +19,6 @@ import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.trial.CourtTerms;
-import computer.autonet.protocol.trial.JurySeat;
-import computer.autonet.protocol.trial.ReportedProject;
 import computer.autonet.protocol.trial.TrialCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,6 +90,10 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
                             : "name the language model that you judge with, in at most " + CourtRules.MAX_NAME
                                     + " characters");
         }
+        Optional<Refusal> otherModel = SingleModelCourt.unfitJudge(terms(), command.model());
+        if (otherModel.isPresent()) {
+            return new Decision.Refused<>(otherModel.get());
+        }
         var sitting = new CourtTransition(state, context);
         sitting.record(new CourtEvent.Enlisted(
                 who,
@@ -137,7 +139,9 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
         if (against.isPresent()) {
             return new Decision.Refused<>(against.get());
         }
-        Optional<Refusal> unfit = Dispute.unfit(command).or(() -> Dispute.unfitForJudges(command, context.law()));
+        Optional<Refusal> unfit = Dispute.unfit(command)
+                .or(() -> Dispute.unfitForJudges(command, context.law()))
+                .or(() -> SingleModelCourt.unfitClaim(terms(), command));
         if (unfit.isPresent()) {
             return new Decision.Refused<>(unfit.get());
         }
@@ -151,10 +155,10 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
             return new Decision.Refused<>(excess.get());
         }
         var sitting = new CourtTransition(state, context);
-        if (TextReview.isOfProject(command)) {
+        if (TextReview.isOfProject(command.question())) {
             sitting.review(filing, command.images());
         } else {
-            sitting.open(filing, command.images(), "");
+            sitting.begin(filing, command.images());
         }
         return sitting.accepted();
     }
@@ -260,10 +264,15 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
                     Code.NOT_AUTHORISED, context.origin() + " is not the constitution", "file a claim or a report");
         }
         var sitting = new CourtTransition(state, context);
-        sitting.open(
-                command.filing().cited(state.nextTrial(), command.citation().get()),
-                command.images(),
-                command.statement());
+        Filing filing = command.filing();
+        if (filing.text().filter(text -> TextReview.isTried(text, state)).isPresent()) {
+            sitting.release(filing.fund());
+        } else {
+            sitting.open(
+                    filing.cited(state.nextTrial(), command.citation().get(), context.law()),
+                    command.images(),
+                    command.statement());
+        }
         return sitting.accepted();
     }
 
@@ -278,12 +287,12 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
                     "appeal before a ruling stands");
         }
         int round = docket.funds().size();
-        Optional<ReportedProject> report = docket.report();
-        Amount fees = report.map(reported -> reported.fees(terms())).orElse(fees(round));
-        Optional<Refusal> against = round > (report.isPresent() ? 1 : CourtTerms.MAX_APPEALS)
+        Optional<List<Identity>> named = docket.namedJurors();
+        Amount fees = named.map(jurors -> terms().fee().share(jurors.size(), 1)).orElse(fees(round));
+        Optional<Refusal> against = round > (named.isPresent() ? 1 : CourtTerms.MAX_APPEALS)
                 ? CourtRules.refuse(round - 1 + " appeals were made", "accept the ruling")
                 : unlessLocked(command.backing(), CourtCommand.Claim.PURPOSE, fees);
-        if (against.isEmpty() && report.isPresent()) {
+        if (against.isEmpty() && docket.report().isPresent()) {
             against = ReportTrial.unlessLasting(command.backing().orElseThrow(), context);
         }
         if (against.isPresent()) {
@@ -337,11 +346,7 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
                         docket.trial(),
                         new TrialCommand.Summon(
                                 command.round(),
-                                drawn.stream()
-                                        .map(juror -> JurySeat.of(
-                                                juror,
-                                                Tables.at(state.jurors(), juror).model()))
-                                        .toList()));
+                                drawn.stream().map(sitting::seatOf).toList()));
         sitting.dismiss();
         return sitting.accepted();
     }
@@ -359,11 +364,15 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
                         ? ReferredChallenge.withExcusedJurors(command)
                         : command;
         var sitting = new CourtTransition(state, context);
-        if (docket.report().isPresent()) {
-            ReportTrial.settle(docket, command, sitting, context);
-            votes = ReportTrial.withoutNamedJurors(docket.report().get(), command);
+        if (docket.appealJury().isPresent()) {
+            votes = SingleModelCourt.payJurors(docket, command, sitting);
         }
         Dues dues = Dues.of(votes.ruling(), votes.liable());
+        if (docket.report().isPresent()) {
+            var report = new ReportSettlement(docket, command, terms(), context);
+            votes = report.stakedVotes();
+            dues = report.settle(sitting);
+        }
         for (int round = 0; round < docket.funds().size(); round++) {
             Fund fund = docket.funds().get(round);
             List<Payment> payments = new ArrayList<>();

@@ -48,9 +48,7 @@ public final class CourtRules implements Rules<CourtState, CourtCommand, CourtEv
 
     @Override
     public CourtState initial(ProcessId id, Genesis genesis) {
-        return NetworkCourt.of(genesis).equals(Optional.of(id))
-                ? NetworkCourt.initial(genesis)
-                : new CourtState.Unfounded();
+        return NetworkCourt.initial(id, genesis);
     }
 
     @Override
@@ -63,6 +61,9 @@ public final class CourtRules implements Rules<CourtState, CourtCommand, CourtEv
             return refuse("a name of " + founding.name().length() + " characters", "name it with 1 to " + MAX_NAME);
         }
         Optional<Refusal> unfit = founding.terms().unfit();
+        if (founding.terms().hasSingleModel()) {
+            unfit = unfit.or(() -> RulesFeature.REPLAYABLE_JUDGES.unlessEnacted(context.law()));
+        }
         if (!founding.terms().jurors().isEmpty()) {
             unfit = unfit.or(
                     () -> RulesFeature.PROJECT_REPORTS.unlessEnacted(context.law(), "a court with named jurors"));

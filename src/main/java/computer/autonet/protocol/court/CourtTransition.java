@@ -16,6 +16,7 @@ import computer.autonet.protocol.process.Acts;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialRules;
 import java.util.ArrayList;
@@ -74,6 +75,15 @@ final class CourtTransition {
         acts.send(trial, new TrialCommand.Open(filing.matter(), images, statement));
     }
 
+    /** Begins a trial, at a single model's court once the constitution has said who can overrule it (COURT-14). */
+    void begin(Filing filing, List<BlobId> images) {
+        if (state.terms().hasSingleModel()) {
+            review(filing, images);
+        } else {
+            open(filing, images, "");
+        }
+    }
+
     /** CONST-12: begins a trial about the constitution, once that has added its amendments. */
     void review(Filing filing, List<BlobId> images) {
         if (RulesFeature.CITED_AMENDMENTS.isEnacted(context.law())) {
@@ -127,7 +137,7 @@ final class CourtTransition {
         Set<Hash> parted = new HashSet<>(docket.parties());
         docket.seated()
                 .forEach(juror -> parted.add(Tables.at(state.jurors(), juror).owner()));
-        docket.report().ifPresent(report -> report.jurors().forEach(named -> parted.add(named.address())));
+        docket.namedJurors().orElse(List.of()).forEach(named -> parted.add(named.address()));
         state.jurors().forEach((who, juror) -> {
             boolean free =
                     juror.stake().covers(juror.risked().plus(state.terms().bond()));
@@ -149,12 +159,17 @@ final class CourtTransition {
         return seat(drawn, seats, models);
     }
 
+    JurySeat seatOf(Identity juror) {
+        JurySeat seat = JurySeat.of(juror, Tables.at(state.jurors(), juror).model());
+        return RulesFeature.REPLAYABLE_JUDGES.isEnacted(context.law()) ? seat.withWeights() : seat;
+    }
+
     /** TRIAL-05: judges who all have the same language model could not come to a ruling, and would be paid all the same. */
     private List<Identity> seat(List<Identity> drawn, int seats, int models) {
         List<Identity> panel = new ArrayList<>();
         Set<String> different = new HashSet<>();
         for (Identity next : drawn) {
-            String model = Tables.at(state.jurors(), next).model();
+            String model = seatOf(next).distinctModel();
             boolean free = seats - panel.size() > models - different.size();
             if (panel.size() < seats && (free || !different.contains(model))) {
                 panel.add(next);

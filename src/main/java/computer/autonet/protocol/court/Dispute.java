@@ -48,16 +48,19 @@ final class Dispute {
                 : Optional.empty();
     }
 
+    /** Whether it is a public question without a sum, images or other parties. */
+    static boolean isBare(CourtCommand.Claim claim) {
+        return claim.sum().isZero()
+                && claim.parties().isEmpty()
+                && claim.images().isEmpty()
+                && !claim.confidential()
+                && claim.rulings().stream().allMatch(ruling -> ruling.payee().isEmpty());
+    }
+
     /** TRIAL-12, TRIAL-16. */
     static Optional<Refusal> unfitForJudges(CourtCommand.Claim claim, Law law) {
         if (claim.recomputed()) {
-            boolean bare = claim.sum().isZero()
-                    && claim.parties().isEmpty()
-                    && claim.images().isEmpty()
-                    && !claim.confidential()
-                    && claim.rulings().stream()
-                            .allMatch(ruling -> ruling.payee().isEmpty());
-            return bare
+            return isBare(claim)
                     ? RulesFeature.MODEL_REVIEWS.unlessEnacted(law)
                     : CourtRules.refuse(
                             "a claim to recompute is private, or has a sum, images or other parties", "leave them out");

@@ -4,6 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.trial.NamedJury;
 import computer.autonet.protocol.trial.ReportedProject;
 import computer.autonet.protocol.trial.Ruling;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.Optional;
  * @param confidential whether parties show jurors the evidence (TRIAL-07)
  * @param challenge present while one is being tried (COURT-09)
  * @param report present while one is being tried (REPORT-01)
+ * @param appealJury present while a single model's court tries any other matter (COURT-14)
  */
 public record Docket(
         ProcessId trial,
@@ -40,7 +42,8 @@ public record Docket(
         Optional<ProcessId> proposal,
         boolean confidential,
         Optional<ReferredChallenge> challenge,
-        Optional<ReportedProject> report) {
+        Optional<ReportedProject> report,
+        Optional<NamedJury> appealJury) {
     public Docket {
         parties = List.copyOf(parties);
         rulings = List.copyOf(rulings);
@@ -79,6 +82,7 @@ public record Docket(
                 proposal,
                 confidential,
                 challenge,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -114,10 +118,14 @@ public record Docket(
                 Optional.empty());
     }
 
+    /** The people of the last panel, if the trial has named ones. */
+    Optional<List<Identity>> namedJurors() {
+        return report.map(ReportedProject::jurors).or(() -> appealJury.map(NamedJury::jurors));
+    }
+
     /** Whether this juror was drawn for the trial, or is named for its last panel. */
     public boolean involves(Identity juror) {
-        return seated.contains(juror)
-                || report.filter(reported -> reported.jurors().contains(juror)).isPresent();
+        return seated.contains(juror) || namedJurors().orElse(List.of()).contains(juror);
     }
 
     private static <T> List<T> joined(List<T> some, List<T> more) {
@@ -142,7 +150,8 @@ public record Docket(
                 proposal,
                 confidential,
                 challenge,
-                report);
+                report,
+                appealJury);
     }
 
     Docket asked(long millis) {

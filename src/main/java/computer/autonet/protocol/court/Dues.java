@@ -42,10 +42,11 @@ public record Dues(List<List<Identity>> fees, List<Identity> losers, List<Identi
 
     /**
      * What each loser pays; nothing of a bond is left over but what cannot be divided. Where parties show the evidence, one could show
-     * it to some jurors alone and share the bonds of the others with them (TRIAL-07).
+     * it to some jurors alone and share the bonds of the others with them (TRIAL-07). Judges that agree to lie about a
+     * single model's answer must not gain the bond of an honest one (COURT-15).
      */
     List<Payment> forfeit(Docket docket, CourtTerms terms, Identity treasury) {
-        if (winners.isEmpty() || docket.confidential()) {
+        if (winners.isEmpty() || docket.confidential() || terms.hasSingleModel()) {
             return List.of(new Payment(treasury.address(), terms.bond()));
         }
         Amount each = terms.bond().share(1, winners.size());

@@ -4,6 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.constitution.Citation;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.trial.Matter;
 import java.util.List;
 import java.util.Optional;
@@ -46,22 +47,27 @@ public record Filing(
                 proposal,
                 matter.confidential(),
                 challenge,
-                matter.report());
+                matter.report(),
+                matter.appealJury());
     }
 
     /** The same with the adopted amendments, and with a new number because other trials may have opened meanwhile (CONST-12). */
-    Filing cited(long number, Citation citation) {
+    Filing cited(long number, Citation citation, Law law) {
+        // The review of an amendment has them already, and a claimant's own question needs none.
+        boolean citesAmendments =
+                matter.report().isPresent() || proposal.isPresent() || TextReview.isOfProject(matter.question());
         var cited = new Matter(
                 matter.court(),
                 number,
                 matter.parties(),
-                matter.question() + citation.amendments(),
+                citesAmendments ? matter.question() + citation.amendments() : matter.question(),
                 matter.text(),
                 matter.rulings(),
                 matter.terms(),
                 matter.confidential(),
                 matter.recomputed(),
-                ReportTrial.withJurors(this, citation));
+                ReportTrial.withJurors(this, citation),
+                SingleModelCourt.appealJury(this, citation, law));
         return new Filing(name, cited, partial, sum, fund, raisedMillis, text, proposal, challenge);
     }
 }

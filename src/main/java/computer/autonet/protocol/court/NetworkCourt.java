@@ -5,16 +5,24 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.genesis.Judiciary;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.CourtTerms;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The court of computing jurors that a network has from its genesis (COURT-11). Its id follows from the network's, so no gateway
- * can substitute another.
+ * The courts that a network has from its genesis: one of computing jurors (COURT-11), and optionally one of judges (COURT-16). Their
+ * ids follow from the network's, so no gateway can substitute others.
  */
 public final class NetworkCourt {
+    private static final Amount FEE = Amount.ofTokens(1);
+    private static final Amount BOND = Amount.ofTokens(2);
+
+    /** A vote ends when all have voted, so its long deadline delays only a trial with a silent juror. */
+    private static final long VOTE_MILLIS = Duration.ofMinutes(30).toMillis();
+
     private NetworkCourt() {}
 
     /** Empty for a network that began under earlier rules. */
@@ -29,11 +37,41 @@ public final class NetworkCourt {
         return ProcessId.owned(Kind.COURT, network, network);
     }
 
-    /** A vote ends when all have voted, so its long deadline delays only a trial with a silent juror. */
-    static CourtState initial(Genesis genesis) {
-        long vote = Duration.ofMinutes(30).toMillis();
+    /** Whether a court with this id can exist without a founding entry. */
+    public static boolean isFromGenesis(ProcessId id, Hash network) {
+        return id.equals(id(network)) || id.equals(Judiciary.court(network));
+    }
+
+    static CourtState initial(ProcessId id, Genesis genesis) {
+        if (of(genesis).equals(Optional.of(id))) {
+            return computing(genesis);
+        }
+        return genesis.judgesCourt().equals(Optional.of(id)) ? judges(genesis) : new CourtState.Unfounded();
+    }
+
+    /** A slow machine may have several long cases before it. People need as long to appeal as to answer a report. */
+    private static CourtState judges(Genesis genesis) {
+        long full = genesis.law().get(Parameter.REPORT_TIME);
+        long appeal = Math.max(Math.min(full, 60_000), genesis.scaledMillis(full));
+        Judiciary named = genesis.judiciary();
+        var terms = new CourtTerms(
+                3, FEE, BOND, 1_000, 2 * VOTE_MILLIS, VOTE_MILLIS, appeal, 1, false, named.jurors(), named.judgeName());
+        return new CourtEvent.Begun(genesis.treasury(), "judges", terms).begun();
+    }
+
+    private static CourtState computing(Genesis genesis) {
         long wait = Math.max(5_000, genesis.scaledMillis(Duration.ofMinutes(10).toMillis()));
-        var terms = new CourtTerms(3, Amount.ofTokens(1), Amount.ofTokens(2), wait, vote, vote, wait, 0);
+        var terms = new CourtTerms(
+                3,
+                FEE,
+                BOND,
+                wait,
+                VOTE_MILLIS,
+                VOTE_MILLIS,
+                wait,
+                0,
+                false,
+                genesis.judiciary().jurors());
         return new CourtEvent.Begun(genesis.treasury(), "network", terms).begun();
     }
 }

@@ -32,8 +32,8 @@ final class TextReview {
     private TextReview() {}
 
     /** The owner writes such a claim, so the court adds the amendments. */
-    static boolean isOfProject(CourtCommand.Claim claim) {
-        return PROJECT_REVIEW.matcher(claim.question()).matches();
+    static boolean isOfProject(String question) {
+        return PROJECT_REVIEW.matcher(question).matches();
     }
 
     static Optional<Refusal> unfit(ConstitutionalText judged, Founded state) {
@@ -43,13 +43,16 @@ final class TextReview {
                     "amendment " + judged.amendment() + " with " + length + " characters",
                     "send it word for word as the constitution has it");
         }
-        boolean tried = state.trials().values().stream()
-                .anyMatch(docket -> !docket.over()
-                        && docket.text().filter(judged.hash()::equals).isPresent());
-        return tried
+        return isTried(judged.hash(), state)
                 ? Optional.of(new Refusal(
                         Code.ALREADY_DONE, "this text is being judged", "appeal if you do not agree with the ruling"))
                 : Optional.empty();
+    }
+
+    static boolean isTried(Hash text, Founded state) {
+        return state.trials().values().stream()
+                .anyMatch(docket ->
+                        !docket.over() && docket.text().filter(text::equals).isPresent());
     }
 
     /** Another has perhaps paid for the same meanwhile. */
@@ -61,7 +64,7 @@ final class TextReview {
         if (unfit(asked.text(), sitting.state()).isPresent()) {
             sitting.release(Fund.of(asked.fees()));
         } else {
-            sitting.open(filing(asked.text(), asked.fees(), about, sitting.state(), context));
+            sitting.begin(filing(asked.text(), asked.fees(), about, sitting.state(), context), List.of());
         }
     }
 

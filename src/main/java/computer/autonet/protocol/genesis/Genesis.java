@@ -9,6 +9,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.RulesFeature;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,6 +50,7 @@ public final class Genesis {
     private final SortedSet<Identity> endowed;
     private final Identity treasury;
     private final List<Identity> guardians;
+    private final Judiciary judiciary;
     private final Hash networkId;
     /** Each of the endowed by the id of its account: there may be many, and every account asks once. */
     private final Map<ProcessId, Identity> holders;
@@ -70,6 +72,22 @@ public final class Genesis {
             SortedMap<Asset, SortedMap<Identity, Amount>> assets,
             Identity treasury,
             List<Identity> guardians) {
+        this(name, law, timeDivisor, allocations, assets, treasury, guardians, Judiciary.NONE);
+    }
+
+    /** The same with named jurors or judges, which need rules version 6. */
+    public Genesis(
+            String name,
+            Law law,
+            long timeDivisor,
+            SortedMap<Identity, Amount> allocations,
+            SortedMap<Asset, SortedMap<Identity, Amount>> assets,
+            Identity treasury,
+            List<Identity> guardians,
+            Judiciary judiciary) {
+        if (!judiciary.equals(Judiciary.NONE) && !RulesFeature.REPLAYABLE_JUDGES.isEnacted(law)) {
+            throw new IllegalArgumentException("jurors and judges in a genesis need version 6 of the rules");
+        }
         if (timeDivisor < 1) {
             throw new IllegalArgumentException("the time divisor must be at least 1, not " + timeDivisor);
         }
@@ -97,6 +115,7 @@ public final class Genesis {
         this.endowed = Collections.unmodifiableSortedSet(everybody);
         this.treasury = treasury;
         this.guardians = guardians.stream().sorted().distinct().toList();
+        this.judiciary = judiciary;
         this.networkId = hash();
         this.holders = endowed.stream()
                 .collect(Collectors.toUnmodifiableMap(
@@ -167,6 +186,15 @@ public final class Genesis {
         return guardians;
     }
 
+    public Judiciary judiciary() {
+        return judiciary;
+    }
+
+    /** COURT-16: the constitution's first court; empty if the network begins without judges. */
+    public Optional<ProcessId> judgesCourt() {
+        return judiciary.judge().map(model -> Judiciary.court(networkId));
+    }
+
     /** GEN-01: the hash of everything above. */
     public Hash networkId() {
         return networkId;
@@ -204,9 +232,15 @@ public final class Genesis {
                 .with(treasury.address())
                 .withAll(guardians.stream().map(Identity::address).toList());
         // A network without other assets keeps the id that it had before there were any.
-        return assets.isEmpty()
+        Hash plain = assets.isEmpty()
                 ? commitment.hash()
                 : commitment.withAll(assetGrants()).hash();
+        return judiciary.equals(Judiciary.NONE)
+                ? plain
+                : Commitment.tagged("autonet/genesis/2")
+                        .with(plain)
+                        .with(judiciary.hash())
+                        .hash();
     }
 
     private List<Hash> assetGrants() {

@@ -18,9 +18,10 @@ import java.util.Optional;
  * @param sealMillis how long jurors have to seal their votes, and {@code openMillis} to open them
  * @param appealMillis how long a ruling can be appealed
  * @param models 0: jurors are people. Otherwise they are judges with language models, and a ruling needs the votes of so many
- *     different ones, at least two
+ *     different ones, at least two unless the terms name a {@code judge}
  * @param images whether the judges must see, and parties may bring images (TRIAL-12)
  * @param jurors the people who decide reports while this is the constitution's court; if empty, the guardians (REPORT-02)
+ * @param judge the name of the {@link ReplayableModel} that rules here alone; empty at other courts (COURT-13)
  */
 public record CourtTerms(
         int seats,
@@ -32,7 +33,8 @@ public record CourtTerms(
         long appealMillis,
         int models,
         boolean images,
-        List<Identity> jurors) {
+        List<Identity> jurors,
+        String judge) {
     public static final int MAX_APPEALS = 3;
 
     private static final int LEAST_SEATS = 3;
@@ -46,10 +48,28 @@ public record CourtTerms(
     private static final int LEAST_MODELS = 2;
 
     /** All of them sit on every report, and the reporter pays each. */
-    private static final int MAX_NAMED_JURORS = 15;
+    public static final int MAX_NAMED_JURORS = 15;
+
+    /** Both phases of the named jurors' vote, at the upper bound of {@code report-vote-time}. */
+    private static final long LONGEST_JURY_MILLIS = Duration.ofDays(28).toMillis();
 
     public CourtTerms {
         jurors = List.copyOf(jurors);
+    }
+
+    /** Of a court that names no model. */
+    public CourtTerms(
+            int seats,
+            Amount fee,
+            Amount bond,
+            long evidenceMillis,
+            long sealMillis,
+            long openMillis,
+            long appealMillis,
+            int models,
+            boolean images,
+            List<Identity> jurors) {
+        this(seats, fee, bond, evidenceMillis, sealMillis, openMillis, appealMillis, models, images, jurors, "");
     }
 
     /** Of a court without named jurors. */
@@ -79,6 +99,17 @@ public record CourtTerms(
         this(seats, fee, bond, evidenceMillis, sealMillis, openMillis, appealMillis, models, false);
     }
 
+    /** COURT-13. */
+    public boolean hasSingleModel() {
+        return !judge.isEmpty();
+    }
+
+    /** The same with other times for evidence and appeal. */
+    public CourtTerms withTimes(long evidence, long appeal) {
+        return new CourtTerms(
+                seats, fee, bond, evidence, sealMillis, openMillis, appeal, models, images, jurors, judge);
+    }
+
     /** How many seats a round has; the first is 0. */
     public int seats(int round) {
         return ((seats + 1) << round) - 1;
@@ -86,7 +117,8 @@ public record CourtTerms(
 
     /** How long a trial lasts at most, before outages and the waits for beacons. */
     public long longestMillis() {
-        return evidenceMillis + (MAX_APPEALS + 1) * (sealMillis + openMillis + appealMillis);
+        long round = sealMillis + openMillis + appealMillis;
+        return evidenceMillis + (hasSingleModel() ? round + LONGEST_JURY_MILLIS : (MAX_APPEALS + 1) * round);
     }
 
     public Optional<Refusal> unfit() {
@@ -100,7 +132,13 @@ public record CourtTerms(
             return refuse(
                     "a bond of " + bond + " ATN for a fee of " + fee, "let jurors risk at least what they can earn");
         }
-        if (models != 0 && (models < LEAST_MODELS || models > seats)) {
+        if (hasSingleModel()
+                && (models != 1 || images || ReplayableModel.parse(judge).isEmpty())) {
+            return refuse(
+                    "the court's judge is no replayable model, or comes with other models or images",
+                    "name one model as court show prints it, beginning with replay:");
+        }
+        if (!hasSingleModel() && models != 0 && (models < LEAST_MODELS || models > seats)) {
             return refuse(
                     "a ruling by " + models + " language model" + (models == 1 ? "" : "s"),
                     "have " + LEAST_MODELS + " to " + seats + " different ones agree, or 0 for people");

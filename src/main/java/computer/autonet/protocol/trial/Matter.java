@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param confidential whether only parties and jurors can read the evidence (TRIAL-07)
  * @param recomputed whether judges recompute the text before they judge it; the last ruling then refuses it (TRIAL-16)
  * @param report present if a project is reported
+ * @param appealJury the people who can overrule a single model on any other matter (COURT-14)
  */
 public record Matter(
         ProcessId court,
@@ -28,13 +29,40 @@ public record Matter(
         CourtTerms terms,
         boolean confidential,
         boolean recomputed,
-        Optional<ReportedProject> report) {
+        Optional<ReportedProject> report,
+        Optional<NamedJury> appealJury) {
     /** The most images of one party (TRIAL-12). */
     public static final int MAX_IMAGES = 4;
 
     public Matter {
         parties = List.copyOf(parties);
         rulings = List.copyOf(rulings);
+    }
+
+    /** One without an appeal to named jurors. */
+    public Matter(
+            ProcessId court,
+            long number,
+            List<Hash> parties,
+            String question,
+            String text,
+            List<Ruling> rulings,
+            CourtTerms terms,
+            boolean confidential,
+            boolean recomputed,
+            Optional<ReportedProject> report) {
+        this(
+                court,
+                number,
+                parties,
+                question,
+                text,
+                rulings,
+                terms,
+                confidential,
+                recomputed,
+                report,
+                Optional.empty());
     }
 
     /** One that reports no project. */
@@ -76,6 +104,16 @@ public record Matter(
         this(court, number, parties, question, text, rulings, terms, false);
     }
 
+    /** The people who have the last word, on a report or on appeal. */
+    public Optional<NamedJury> namedJury() {
+        return report.map(ReportedProject::jury).or(() -> appealJury);
+    }
+
+    /** Whether these are the named jurors, who risk no bond. */
+    public boolean isNamedPanel(Panel panel) {
+        return namedJury().filter(jury -> jury.is(panel)).isPresent();
+    }
+
     /** The ruling after a panel has voted (TRIAL-06, REPORT-04). */
     public int ruling(Panel panel, int previous) {
         if (report.isPresent()) {
@@ -87,7 +125,7 @@ public record Matter(
 
     /** The seats that an appeal to this round must pay for. */
     public int appealSeats(int round) {
-        return report.map(reported -> reported.jurors().size()).orElse(terms.seats(round));
+        return namedJury().map(jury -> jury.jurors().size()).orElse(terms.seats(round));
     }
 
     /** TRIAL-12: whether parties may bring images. The court's terms decide it, so no evidence can change who is able to vote. */

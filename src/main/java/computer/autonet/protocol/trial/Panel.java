@@ -54,10 +54,21 @@ public record Panel(List<JurySeat> seats) {
     public int ruling(int rulings, int models) {
         return IntStream.rangeClosed(1, rulings)
                 .filter(ruling -> 2 * votes(ruling).size() > seats.size())
-                .filter(ruling ->
-                        votes(ruling).stream().map(JurySeat::model).distinct().count() >= models)
+                .filter(ruling -> votes(ruling).stream()
+                                .map(JurySeat::distinctModel)
+                                .distinct()
+                                .count()
+                        >= models)
                 .findFirst()
                 .orElse(0);
+    }
+
+    /** Whether a revealed vote differs from the final ruling, and was not outvoted within this panel (COURT-15, REPORT-09). */
+    public boolean isOverruled(JurySeat seat, int finalRuling, int rulings) {
+        int majority = ruling(rulings, 0);
+        return seat.choice() != JurySeat.SILENT
+                && seat.choice() != finalRuling
+                && (majority == 0 || seat.choice() == majority);
     }
 
     private List<JurySeat> votes(int ruling) {

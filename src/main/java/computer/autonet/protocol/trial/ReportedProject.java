@@ -28,7 +28,7 @@ public record ReportedProject(
 
     /** Whether these are the named jurors, who are never drawn for the first panel. */
     public boolean isLast(Panel panel) {
-        return panel.seats().stream().map(JurySeat::juror).toList().equals(jurors);
+        return jury().is(panel);
     }
 
     /** REPORT-04: a drawn panel can only dismiss. 0 stands for no ruling. */
@@ -36,12 +36,7 @@ public record ReportedProject(
         return isLast(panel) ? panel.ruling(UPHELD, 0) : panel.ruling(DISMISSED, terms.models());
     }
 
-    /** The fees of the last panel. */
-    public Amount fees(CourtTerms terms) {
-        return terms.fee().share(jurors.size(), 1);
-    }
-
-    Panel lastPanel() {
-        return new Panel(jurors.stream().map(juror -> JurySeat.of(juror, "")).toList());
+    NamedJury jury() {
+        return new NamedJury(jurors, voteMillis);
     }
 }

@@ -148,21 +148,27 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
             return state.matter().report();
         }
 
-        /** The report, if its named jurors are the present panel. */
-        private Optional<ReportedProject> beforeNamedJurors() {
-            return report().filter(report -> report.isLast(state.panel()));
+        /** The named jurors, if they are the present panel. */
+        private Optional<NamedJury> beforeNamedJurors() {
+            return state.matter().namedJury().filter(jury -> jury.is(state.panel()));
         }
 
-        /** REPORT-04: all of them sit, so no beacon is needed. */
+        /** REPORT-04, COURT-14: all of them sit, so no beacon is needed. */
         private void summonNamedJurors() {
-            ReportedProject report = report().orElseThrow();
-            record(new TrialEvent.Summoned(report.lastPanel(), in(report.voteMillis())));
+            NamedJury jury = state.matter().namedJury().orElseThrow();
+            record(new TrialEvent.Summoned(jury.panel(), in(jury.voteMillis())));
         }
 
         /** TRIAL-03: whoever enlists from now on is not drawn for this round. */
         void convene() {
-            if (report().filter(report -> !report.screened() || !state.panels().isEmpty())
-                    .isPresent()) {
+            Optional<NamedJury> jury = state.matter().namedJury();
+            if (jury.filter(named -> named.jurors().isEmpty()).isPresent()) {
+                // COURT-14: a model that nobody could overrule does not rule.
+                end();
+                return;
+            }
+            if (report().filter(report -> !report.screened()).isPresent()
+                    || (jury.isPresent() && !state.panels().isEmpty())) {
                 summonNamedJurors();
                 return;
             }
@@ -182,6 +188,10 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
         void summon(Panel panel) {
             if (panel.seats().isEmpty() && report().isPresent()) {
                 summonNamedJurors();
+            } else if (panel.seats().isEmpty() && state.matter().appealJury().isPresent()) {
+                // COURT-14: otherwise tying up the judges' bonds would keep a matter from the jurors too.
+                record(new TrialEvent.Summoned(panel, in(0)));
+                rule();
             } else if (panel.seats().isEmpty()) {
                 end();
             } else {
@@ -190,7 +200,7 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
         }
 
         void open() {
-            long millis = beforeNamedJurors().map(ReportedProject::voteMillis).orElse(terms().openMillis());
+            long millis = beforeNamedJurors().map(NamedJury::voteMillis).orElse(terms().openMillis());
             record(new TrialEvent.OpeningBegun(in(millis)));
             if (state.panel().allOpened()) {
                 rule();

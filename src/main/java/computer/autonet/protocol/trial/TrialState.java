@@ -82,6 +82,13 @@ public sealed interface TrialState {
          * @param atNetworkCourt COURT-11: its jurors enlist automatically, so anyone could bring them a matter that they cannot compute
          */
         List<Identity> abstainers(boolean atNetworkCourt) {
+            if (matter.terms().hasSingleModel()) {
+                return panels.stream()
+                        .filter(panel -> !matter.isNamedPanel(panel))
+                        .flatMap(panel -> panel.seats().stream().filter(seat -> isExcused(seat, panel)))
+                        .map(JurySeat::juror)
+                        .toList();
+            }
             boolean lenient = matter.admitsImages() || matter.recomputed();
             return panels.stream()
                     .flatMap(panel -> panel.seats().stream())
@@ -90,6 +97,18 @@ public sealed interface TrialState {
                             : atNetworkCourt && seat.choice() == 0)
                     .map(JurySeat::juror)
                     .toList();
+        }
+
+        /** COURT-15: an honest judge must vote as the model does, so it loses nothing when people overrule the model. */
+        private boolean isExcused(JurySeat seat, Panel panel) {
+            if (seat.seal().isEmpty() || seat.choice() == 0) {
+                return true;
+            }
+            int rulings = matter.rulings().size();
+            // Without a ruling every revealed vote would earn the fee, also a lone guess.
+            return ruling == 0
+                    ? seat.choice() != JurySeat.SILENT && seat.choice() != panel.ruling(rulings, 0)
+                    : panel.isOverruled(seat, ruling, rulings);
         }
 
         private boolean differsOnRefusal(JurySeat seat) {
