@@ -68,6 +68,17 @@ public final class ConsoleActions {
                         .with("verified", session.client().verifies());
             case "Waiting" -> new Report().with("items", inbox.read(session.at(Freshness.RECENT)));
             case "View" -> open(session.at(Freshness.RECENT), process(fields)).view();
+            case "Ask" ->
+                assistant
+                        .orElseThrow(PersonalView::unavailable)
+                        .ask(
+                                session.at(Freshness.RECENT),
+                                process(fields),
+                                fields.path("text").asText());
+            case "Answer" ->
+                assistant
+                        .orElseThrow(PersonalView::unavailable)
+                        .answer(fields.path("id").asText());
             case "Prepare" -> prepare(session, fields);
             case "Confirm" -> confirm(session, fields.path("id").asText());
             default -> throw PersonalView.unavailable();

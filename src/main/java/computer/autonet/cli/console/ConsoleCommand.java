@@ -45,7 +45,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     @Mixin
     SignerOptions signer = new SignerOptions();
 
-    @ArgGroup(exclusive = false, heading = "%nAssistant that summarises proposals:%n")
+    @ArgGroup(exclusive = false, heading = "%nAssistant that summarises proposals and answers questions:%n")
     @Nullable
     WriterOptions writer;
 
@@ -63,7 +63,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         }
         SigningKey key = signer.key(context.keyFiles());
         Optional<ProposalAssistant> assistant =
-                Optional.ofNullable(writer).map(options -> new ProposalAssistant(options, context.writers()));
+                Optional.ofNullable(writer).map(options -> options.assistant(context.writers(), output::progress));
         try (var connection = new UpgradingConnection(() -> gateway.open(context.connector()))) {
             var actions = new ConsoleActions(connection, signer.name(), key, assistant);
             try (var server = new ConsoleServer(port, connection, actions::answer)) {

@@ -3,6 +3,7 @@ package computer.autonet.cli.console;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.governance.OwningOrganisation;
 import computer.autonet.cli.governance.PersonalView;
+import computer.autonet.cli.governance.ProjectTrials;
 import computer.autonet.cli.governance.SigningRequest;
 import computer.autonet.port.training.ProjectName;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -41,7 +42,7 @@ record OwnerView(Session session, SigningKey key, ProcessId id, ProjectState.Fou
 
     @Override
     public Report view() {
-        return new Report().with("choices", PersonalView.buttons(choices()));
+        return ProjectTrials.add(new Report().with("choices", PersonalView.buttons(choices())), session, id, project);
     }
 
     @Override

@@ -1,10 +1,11 @@
 package computer.autonet.cli.governance;
 
+import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.Writer;
+import computer.autonet.terminal.Report;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.regex.Matcher;
@@ -13,8 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * A language model's summary of a discussion or proposal, in which each sentence cites its sources. A sentence is
- * dropped if its sources lack one of its numbers or names, or more than half of its longer words. This makes the
- * summary easy to check; it does not make it true.
+ * dropped if it fails the {@link SourceCheck}. This makes the summary easy to check; it does not make it true.
  *
  * @param dropped sentences that said what nobody had said, or did not say who had
  */
@@ -37,46 +37,7 @@ public record CitedSummary(List<Sentence> sentences, int dropped) {
     private static final Pattern CITED = Pattern.compile("^[-*\\s]*(?:\\[(?<first>[0-9, ]+)\\]\\s*(?<before>[^\\[\\]]+)"
             + "|(?<after>[^\\[\\]]+)\\[(?<last>[0-9, ]+)\\])[.\\s]*$");
 
-    private static final Pattern NUMBER = Pattern.compile("[0-9]+(?:[.,:][0-9]+)*");
-    private static final Pattern WORD = Pattern.compile("\\p{L}[\\p{L}\\p{N}'-]*");
-
-    /** Longer words tell something; their first letters tell deliver from delivered no more. */
-    private static final int STEM = 4;
-
-    /** With which a sentence may begin though no remark has them. */
-    private static final Set<String> BEGINNINGS = Set.of(
-            "a",
-            "all",
-            "an",
-            "and",
-            "another",
-            "but",
-            "concerns",
-            "for",
-            "however",
-            "in",
-            "it",
-            "members",
-            "most",
-            "no",
-            "nobody",
-            "one",
-            "opponents",
-            "others",
-            "participants",
-            "people",
-            "remarks",
-            "several",
-            "some",
-            "someone",
-            "supporters",
-            "the",
-            "there",
-            "they",
-            "this",
-            "those",
-            "two",
-            "while");
+    private static final SourceCheck CHECK = new SourceCheck(Set.of());
 
     public CitedSummary {
         sentences = List.copyOf(sentences);
@@ -95,7 +56,19 @@ public record CitedSummary(List<Sentence> sentences, int dropped) {
      * @param remarks by number, without those that are hidden
      */
     public static CitedSummary of(Writer writer, String title, SortedMap<Long, String> remarks) {
-        return written(writer, INSTRUCTION, title, remarks);
+        try {
+            return written(writer, INSTRUCTION, title, remarks);
+        } catch (JudgeException e) {
+            if (e.reason() != JudgeException.Reason.CONTEXT_EXCEEDED) {
+                throw e;
+            }
+            int characters = remarks.values().stream().mapToInt(String::length).sum();
+            throw new JudgeException(
+                    e.reason(),
+                    "the discussion is too long for the model: " + Report.count(remarks.size(), "comment") + " with "
+                            + characters + " characters (" + e.problem() + ")",
+                    "ask about one point with proposal ask, or use an endpoint with a larger context");
+        }
     }
 
     /**
@@ -151,32 +124,6 @@ public record CitedSummary(List<Sentence> sentences, int dropped) {
         }
         String said = title + " "
                 + sources.stream().map(source -> remarks.get(source)).collect(Collectors.joining(" "));
-        Set<String> numbers = found(NUMBER, said);
-        Set<String> words = found(WORD, said);
-        Set<String> stems = words.stream().map(CitedSummary::stem).collect(Collectors.toSet());
-        List<String> telling = found(WORD, sentence).stream()
-                .filter(word -> word.length() >= STEM)
-                .map(CitedSummary::stem)
-                .toList();
-        return 2 * telling.stream().filter(stems::contains).count() >= telling.size()
-                && numbers.containsAll(found(NUMBER, sentence))
-                && WORD.matcher(sentence)
-                        .results()
-                        .filter(word -> Character.isUpperCase(word.group().charAt(0)))
-                        .allMatch(name -> {
-                            String lower = name.group().toLowerCase(Locale.ROOT);
-                            return words.contains(lower) || name.start() == 0 && BEGINNINGS.contains(lower);
-                        });
-    }
-
-    private static String stem(String word) {
-        return word.substring(0, Math.min(STEM, word.length()));
-    }
-
-    private static Set<String> found(Pattern pattern, String text) {
-        return pattern.matcher(text)
-                .results()
-                .map(match -> match.group().toLowerCase(Locale.ROOT))
-                .collect(Collectors.toSet());
+        return CHECK.supports(said, sentence);
     }
 }

@@ -60,7 +60,7 @@ public final class GuardianView implements PersonalView {
     }
 
     /** Guardians can propose beyond the limit, and a state has only the first rows. */
-    private static ConstitutionState read(Session session) {
+    static ConstitutionState read(Session session) {
         ConstitutionState page = LawCommands.constitutionOf(session);
         return page.amendments().size() < ConstitutionRules.MAX_AMENDMENTS
                 ? page

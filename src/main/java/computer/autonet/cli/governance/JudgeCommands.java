@@ -58,6 +58,8 @@ import picocli.CommandLine.Spec;
             "If the models disagree there is no ruling, and the question can go to human jurors."
         })
 public final class JudgeCommands implements Runnable {
+    private static final String DEFAULT_COURT = "The court to ask (default: the constitution's, if it has judges).";
+
     private final CliContext equipment;
 
     @Spec
@@ -87,7 +89,7 @@ public final class JudgeCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
-            @Option(names = "--court", paramLabel = "ID", description = "The court to ask.") @Nullable String court,
+            @Option(names = "--court", paramLabel = "ID", description = DEFAULT_COURT) @Nullable String court,
             @Option(
                             names = "--text",
                             defaultValue = "",
@@ -109,9 +111,9 @@ public final class JudgeCommands implements Runnable {
             @Parameters(arity = "0..1", paramLabel = "QUESTION", description = "The question, at most 100 characters.")
                     @Nullable
                     String question) {
-        if ((amendment == null) != (question != null && court != null)
-                || amendment != null && (question != null || court != null || !text.isEmpty() || images != null)) {
-            throw new ParameterException(spec.commandLine(), "give a question with its --court, or --amendment alone");
+        if ((amendment == null) != (question != null)
+                || amendment != null && (court != null || !text.isEmpty() || images != null)) {
+            throw new ParameterException(spec.commandLine(), "give a question, or --amendment alone");
         }
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
@@ -122,7 +124,7 @@ public final class JudgeCommands implements Runnable {
                 asked = new CourtCommand.Review(waiting(constitution, amendment));
                 id = judging(constitution);
             } else {
-                id = session.process(CourtRules.KIND, String.valueOf(court));
+                id = courtOrDefault(session, court);
                 var rulings = List.of(new Ruling("yes", Optional.empty()), new Ruling("no", Optional.empty()));
                 CourtTerms terms = CourtCommands.founded(session, id).terms();
                 asked = new CourtCommand.Claim(String.valueOf(question), text, List.of(), rulings, Amount.ZERO)
@@ -163,8 +165,7 @@ public final class JudgeCommands implements Runnable {
             @Mixin SignerOptions signer,
             @Option(names = "--project", required = true, paramLabel = "ID", description = "Your project.")
                     String project,
-            @Option(names = "--court", required = true, paramLabel = "ID", description = "The court to ask.")
-                    String court,
+            @Option(names = "--court", paramLabel = "ID", description = DEFAULT_COURT) @Nullable String court,
             @Parameters(paramLabel = "DESCRIPTION", description = "The model's purpose and data.") String description) {
         if (description.isBlank() || description.length() > ProjectReviews.MAX_DESCRIPTION) {
             throw CliException.users(
@@ -179,10 +180,23 @@ public final class JudgeCommands implements Runnable {
                     .filter(found -> found.owner().equals(key.identity()))
                     .orElseThrow(() ->
                             CliException.users("NOT_YOURS", "you own no " + id.brief(), "sign as the project's owner"));
-            var reviews = new ProjectReviews(session.client(), session.process(Kind.COURT, court));
+            var reviews = new ProjectReviews(session.client(), courtOrDefault(session, court));
             output.print(file(session, key, reviews.court(), reviews.claim(id, state, description)));
         }
         return 0;
+    }
+
+    private static ProcessId courtOrDefault(Session session, @Nullable String court) {
+        if (court != null) {
+            return session.process(CourtRules.KIND, court);
+        }
+        return LawCommands.constitutionOf(session)
+                .court()
+                .filter(id -> CourtCommands.founded(session, id).terms().models() > 0)
+                .orElseThrow(() -> CliException.users(
+                        "NO_COURT",
+                        "the constitution names no court of judges",
+                        "name one with --court; " + Program.called() + " court list shows them"));
     }
 
     private static ProcessId judging(ConstitutionState constitution) {

@@ -53,7 +53,8 @@ public final class JurorView implements PersonalView {
 
     @Override
     public Report view() {
-        return JuryCommands.describe(id, trial)
+        return JudgeReasons.add(
+                        JuryCommands.describe(id, trial), new JudgeReasons(session, Optional.of(key)).of(id, trial))
                 .with("title", title(trial.matter()))
                 .with("project", trial.matter().report().map(ReportedProject::project))
                 .with("exhibits", exhibits())

@@ -181,7 +181,7 @@ public final class JuryCommands implements Runnable {
     @Command(
             name = "show",
             mixinStandardHelpOptions = true,
-            description = "Show a trial: evidence, jurors and their votes, and the ruling.",
+            description = "Show a trial: evidence, jurors and their votes, judges' reasons, and the ruling.",
             footer = "Example: autonet jury show trial:1234abcd")
     int show(
             @Mixin OutputOptions output,
@@ -189,7 +189,8 @@ public final class JuryCommands implements Runnable {
             @Parameters(paramLabel = "ID", description = "The trial.") String trial) {
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(TrialRules.KIND, trial);
-            output.print(describe(id, read(session, id)));
+            TrialState.Opened state = read(session, id);
+            output.print(JudgeReasons.add(describe(id, state), new JudgeReasons(session).of(id, state)));
         }
         return 0;
     }

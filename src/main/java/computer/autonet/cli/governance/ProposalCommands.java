@@ -86,7 +86,7 @@ public final class ProposalCommands implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "give a command: create, list, show, discuss, summary, explain, hide, vote, refer, veto, cancel or execute");
+                "give a command: create, list, show, discuss, summary, explain, ask, hide, vote, refer, veto, cancel or execute");
     }
 
     @Command(
@@ -202,7 +202,7 @@ public final class ProposalCommands implements Runnable {
     @Command(
             name = "show",
             mixinStandardHelpOptions = true,
-            description = "Show a proposal with its discussion, votes and delegated weights.",
+            description = "Show a proposal with its discussion, votes, delegated weights and judges' reasons.",
             footer = "Example: autonet proposal show proposal:1234abcd")
     int show(
             @Mixin OutputOptions output,
@@ -217,7 +217,10 @@ public final class ProposalCommands implements Runnable {
     /** A proposal with its discussion and voters. */
     public static Report describe(Session session, String proposal) {
         ProcessId id = session.process(ProposalRules.KIND, proposal);
-        return new MemberIds(session).withVoters(ProposalReport.of(id, read(session, id)), id);
+        ProposalState.Put put = read(session, id);
+        return JudgeReasons.add(
+                new MemberIds(session).withVoters(ProposalReport.of(id, put), id),
+                new JudgeReasons(session).ofProposal(id, put));
     }
 
     @Command(
@@ -228,7 +231,8 @@ public final class ProposalCommands implements Runnable {
                 "Each sentence cites the comments it is based on. Nothing is sent to the network."
             },
             footer = {
-                "Example: autonet proposal summary proposal:1234abcd \\",
+                "Example: autonet proposal summary proposal:1234abcd --model HuggingFaceTB/SmolLM3-3B",
+                "         autonet proposal summary proposal:1234abcd \\",
                 "             --endpoint http://127.0.0.1:8080/v1 --model qwen2.5-1.5b"
             })
     int summary(
@@ -244,7 +248,7 @@ public final class ProposalCommands implements Runnable {
                 throw CliException.users("NO_REMARKS", "the proposal has no comments", "add one with proposal discuss");
             }
             String title = put.motion().title();
-            var summary = CitedSummary.of(writer.open(equipment.writers()), title, remarks);
+            var summary = CitedSummary.of(writer.open(equipment.writers(), output::progress), title, remarks);
             output.print(written(id, title, writer.model, summary, "summary", "remarks"));
         }
         return 0;
@@ -270,13 +274,45 @@ public final class ProposalCommands implements Runnable {
             ProcessId id = session.process(ProposalRules.KIND, proposal);
             Motion motion = motion(session, id);
             SortedMap<Long, String> facts = ProposalFacts.of(motion);
-            var told = CitedSummary.explaining(writer.open(equipment.writers()), motion.title(), facts);
+            var told =
+                    CitedSummary.explaining(writer.open(equipment.writers(), output::progress), motion.title(), facts);
             List<Report> listed = new ArrayList<>();
             facts.forEach((number, fact) ->
                     listed.add(new Report().with("number", number).with("fact", fact)));
             output.print(written(id, motion.title(), writer.model, told, "in plain words", "facts")
                     .with("facts", listed));
         }
+        return 0;
+    }
+
+    @Command(
+            name = "ask",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Ask your own language model about a proposal, its discussion or the constitution.",
+                "Each sentence of the answer cites its sources. Nothing is signed or sent to the network."
+            },
+            footer = {
+                "Example: autonet proposal ask proposal:1234abcd \"Why do members object?\" \\",
+                "             --model HuggingFaceTB/SmolLM3-3B"
+            })
+    int ask(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin WriterOptions writer,
+            @Parameters(index = "0", paramLabel = "ID", description = "The proposal.") String proposal,
+            @Parameters(index = "1", paramLabel = "QUESTION", description = "Your question, at most 500 characters.")
+                    String question) {
+        CitedAnswer.requireAskable(question);
+        ProcessId id;
+        ProposalSources sources;
+        try (Session session = gateway.open(equipment.connector())) {
+            id = session.process(ProposalRules.KIND, proposal);
+            sources = ProposalSources.read(session, id);
+        }
+        var answer = CitedAnswer.of(writer.open(equipment.writers(), output::progress), sources, question);
+        output.print(answer.addTo(
+                new Report().with("proposal", id).with("title", sources.title()).with("by", writer.model)));
         return 0;
     }
 

@@ -80,6 +80,19 @@ final class ProposalReport {
         return report.with("remarks", remarks);
     }
 
+    /** The stage, the judges' finding and the tally, as sentences. */
+    static List<String> progress(ProposalState.Put put) {
+        Motion motion = put.motion();
+        Asset asset = DaoCommands.asset(motion.charter());
+        List<String> sentences = new ArrayList<>(List.of("Its current stage: " + stage(put) + "."));
+        motion.review().ifPresent(review -> sentences.add("Its review: " + finding(review) + "."));
+        count(put)
+                .ifPresent(count -> sentences.add("The votes so far: " + DaoCommands.weight(asset, count.support())
+                        + " for and " + DaoCommands.weight(asset, count.against()) + " against, of "
+                        + DaoCommands.weight(asset, motion.roll().weight()) + "."));
+        return sentences;
+    }
+
     private static String finding(ProposalReview review) {
         return switch (review.finding()) {
             case CONSISTENT -> "judges found it consistent with the constitution";

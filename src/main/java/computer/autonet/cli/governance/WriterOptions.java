@@ -2,6 +2,7 @@ package computer.autonet.cli.governance;
 
 import computer.autonet.port.llm.Writer;
 import computer.autonet.port.llm.Writers;
+import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.TextFile;
 import computer.autonet.terminal.Topic;
 import java.io.IOException;
@@ -9,10 +10,11 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Flags that select the user's language-model endpoint. */
+/** Flags that select the user's language model, at an endpoint or on this machine. */
 @Topic("Language model")
 public final class WriterOptions {
     /** A small model on a slow machine writes a few words a second. */
@@ -20,19 +22,36 @@ public final class WriterOptions {
 
     @Option(
             names = "--endpoint",
-            required = true,
             paramLabel = "URL",
-            description = "Base URL before /chat/completions, such as http://127.0.0.1:8080/v1.")
-    URI endpoint = URI.create("http://127.0.0.1:8080/v1");
+            description = "Base URL before /chat/completions, such as http://127.0.0.1:8080/v1."
+                    + " Without it, the model runs on this machine.")
+    @Nullable
+    URI endpoint;
 
-    @Option(names = "--model", required = true, paramLabel = "NAME", description = "Model name at the endpoint.")
+    @Option(
+            names = "--model",
+            required = true,
+            paramLabel = "NAME",
+            description = "Model name at the endpoint, or else a Hugging Face name or a model folder.")
     String model = "";
 
     @Option(names = "--key-file", paramLabel = "FILE", description = "File with the endpoint's API key, if required.")
     @Nullable
     Path keyFile;
 
-    Writer open(Writers writers) {
+    /** Loads a local model at once, so that a missing one is reported before the first question. */
+    public ProposalAssistant assistant(Writers writers, Consumer<String> progress) {
+        return new ProposalAssistant(open(writers, progress), model);
+    }
+
+    Writer open(Writers writers, Consumer<String> progress) {
+        if (endpoint == null) {
+            if (keyFile != null) {
+                throw CliException.users(
+                        "FLAG_INVALID", "--key-file is for an endpoint", "add --endpoint, or leave out --key-file");
+            }
+            return writers.openLocal(model, progress);
+        }
         try {
             return writers.open(endpoint, model, TextFile.token(keyFile), PATIENCE);
         } catch (IOException e) {

@@ -7,6 +7,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.audit.CommitteeCommands;
 import computer.autonet.cli.governance.ModelReviewReport;
+import computer.autonet.cli.governance.ProjectTrials;
 import computer.autonet.client.ProjectReports;
 import computer.autonet.client.Risk;
 import computer.autonet.codec.RefusalWording;
@@ -318,6 +319,7 @@ public final class ProjectCommands implements Runnable {
                                                 .with("the owner answers with", "jury evidence"))
                                         .toList());
             }
+            ProjectTrials.add(report, session, id, state);
             output.print(ModelReviewReport.add(report, session, id, round -> true));
         }
         return 0;

@@ -379,7 +379,7 @@ class ConsoleActionsTest extends AtAShell {
         var command = new ConsoleCommand(StandardContext.create());
         new CommandLine(command).parseArgs("--endpoint", "http://unused.invalid/v1", "--model", "small");
         return Optional.ofNullable(command.writer)
-                .map(options -> new ProposalAssistant(options, (endpoint, model, token, patience) -> writer));
+                .map(options -> options.assistant((endpoint, model, token, patience) -> writer, line -> {}));
     }
 
     @Test

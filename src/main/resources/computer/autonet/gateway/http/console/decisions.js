@@ -1,13 +1,18 @@
 // @ts-check
 // Proposals, trials and amendments in plain words, with the forms of those who decide them.
 
+import { assistantSections } from './assistant.js';
+import { reasonSection } from './reasons.js';
 import { records } from './records.js';
 import { actionForm, quote, sentence } from './signing.js';
 import { el, facts, link, part, section } from './view.js';
 
 /** @typedef {import('./signing.js').Choice} Choice */
-/** @typedef {{ title: string, text: string, stage: string, project?: string, standing: string, choices: Choice[], comments: Choice[] }} View */
-/** @typedef {{ model: string, pending?: boolean, failure?: string, sentences?: { text: string, sources: string }[] }} Assistant */
+/**
+ * @typedef {{ title: string, text: string, stage: string, project?: string, standing: string, choices: Choice[], comments: Choice[],
+ *   reasons?: import('./reasons.js').Reason[] }} View
+ */
+/** @typedef {import('./assistant.js').Assistant} Assistant */
 /**
  * @typedef {View & { organisation: string, organisationName: string, author: string, review?: string, for?: string, against?: string,
  *   leads?: string, ofAll: string, facts: string[], details: { alternative: number, detail: string }[], ranks: boolean,
@@ -41,14 +46,6 @@ const rankingForm = (id, { alternatives }) => actionForm(id, [{ action: '', labe
     el('option', { value: '' }), alternatives.map(({ number, text }) => el('option', { value: number }, `${number}: ${text}`)),
     el('option', { value: 0 }, 'none of them'))))));
 
-/** @param {Assistant} assistant */
-function summary({ model, pending, failure, sentences = [] }) {
-  const note = sentences.length ? `Written by the language model ${model}, which can be wrong or misled. Check the sources.` : `${model} wrote nothing that its sources support.`;
-  return section("The assistant's summary",
-    sentences.length ? el('ul', {}, sentences.map(({ text, sources }) => el('li', {}, text, el('span', { class: 'soft' }, ` (${sources})`)))) : undefined,
-    el('p', { class: failure ? 'error' : 'soft' }, failure ?? (pending ? `${model} is writing…` : note)));
-}
-
 /** @type {(id: string, view: Proposal) => import('./widgets.js').Page} */
 export function proposalPage(id, view) {
   const isPoll = view.alternatives.length > 1;
@@ -65,7 +62,8 @@ export function proposalPage(id, view) {
         el('ol', {}, view.facts.map(fact => el('li', {}, fact.startsWith('Its author says: ') ? ['Its author says:', quote(view.text)] : fact))),
         view.details.length ? [el('h3', {}, 'Details'), el('ul', {}, view.details.map(({ alternative, detail }) =>
           el('li', {}, isPoll ? `Alternative ${alternative}: ` : '', sentence(detail))))] : undefined),
-      view.assistant && summary(view.assistant),
+      reasonSection(view.reasons),
+      ...view.assistant ? assistantSections(id, view.assistant) : [],
       decision(id, view, view.ranks ? rankingForm(id, view) : undefined),
       section('Discussion',
         el('div', {}, view.remarks.length ? view.remarks.map(({ number, author, answers, side, text }) => [
@@ -90,6 +88,7 @@ export function trialPage(id, view) {
           blob && el('p', {}, el('a', { href: `/v1/blobs/${blob}`, download: `exhibit-${blob.slice(0, 8)}` }, 'Save the attached file'))])
           : el('p', {}, 'No statements.')),
         actionForm(id, view.comments, textField('Your statement', 10_000))),
+      reasonSection(view.reasons),
       decision(id, view),
       section('Jurors', records('Jurors', ['juror', '#panel', 'language model', 'vote'],
         view.votes.map(({ round, juror, model, vote }) => [identity(juror), String(round), model, vote || 'not cast']))),

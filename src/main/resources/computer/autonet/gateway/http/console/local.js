@@ -6,6 +6,7 @@ import { constitutionPage, proposalPage, trialPage } from './decisions.js';
 import { ownedProjects } from './owner.js';
 import { pages } from './pages.js';
 import { LIST_REFRESH_MILLIS } from './projects.js';
+import { reasonSection } from './reasons.js';
 import { records } from './records.js';
 import { UNVERIFIED, actionForm, call, redeem } from './signing.js';
 import { el, link, part } from './view.js';
@@ -71,9 +72,9 @@ async function personalPage(id) {
     return { ...page, body: [el('p', {}, 'No checkpoint covers it yet. The page appears with the next one.')] };
   }
   if (kind === 'project') {
-    const { choices } = await call('View', { process: id });
+    const { choices, reasons } = await call('View', { process: id });
     const [byline, figures, ...rest] = page.body.flat(2);
-    return { ...page, body: [byline, figures, actionForm(id, choices), rest] };
+    return { ...page, body: [byline, figures, actionForm(id, choices), reasonSection(reasons), rest] };
   }
   if (kind === 'dao') {
     const [summary, ...rest] = page.body;

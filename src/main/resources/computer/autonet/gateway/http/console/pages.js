@@ -8,6 +8,7 @@ import { identityTree } from './identity.js';
 import { market, markets } from './market.js';
 import { projectOverview } from './project.js';
 import { LIST_REFRESH_MILLIS, projectList, projects } from './projects.js';
+import { publicTrial } from './reasons.js';
 import { el, facts, link, part, person, section, table, tree } from './view.js';
 import { work } from './work.js';
 import { worker } from './worker.js';
@@ -339,6 +340,7 @@ function proposal(state, phase) {
   const agents = (state.ballots ?? []).filter(({ value }) => value.weight === '0');
   return [
     facts([['stage', words(phase ?? '')], ['organisation', link(processId(motion.dao))], ['author', person(motion.author)], ['text', motion.text],
+      ['review by judges', motion.review ? link(processId(motion.review.trial)) : ''],
       ['outcome', state.ending ? `${words(state.ending)}${state.note ? `: ${state.note}` : ''}` : ''],
       ['for', state.count ? weight(state.count.support) : ''], ['against', state.count ? weight(state.count.against) : ''],
       ['total voting weight', weight(motion.roll.weight)]]),
@@ -366,6 +368,7 @@ async function one(id) {
   if (service) return { ...service, process: id, entries, body: [service.body, el('div', { class: 'raw' }, part('Show the log and the raw state', raw))] };
   const special = kind === 'bridge' && state.terms ? await bridge(id)
     : kind === 'autoid' && state.rows?.length ? await identityTree(id, state)
+    : kind === 'trial' && state.matter && !isLocal() ? await publicTrial(id, state)
     : kind === 'task' ? task(read)
       : kind === 'dao' && state.charter ? await organisation(id, state)
         : kind === 'proposal' && state.motion ? proposal(state, phase) : [];
