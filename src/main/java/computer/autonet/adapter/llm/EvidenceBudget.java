@@ -1,8 +1,10 @@
 package computer.autonet.adapter.llm;
 
 import computer.autonet.port.llm.Judge.Brief;
+import computer.autonet.port.llm.JudgeException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -12,7 +14,27 @@ import java.util.stream.IntStream;
 final class EvidenceBudget {
     private static final String CUT = " (cut)";
 
+    /** With fewer characters from all parties together, a judgement would be a guess. */
+    private static final int MIN_BUDGET = 500;
+
     private EvidenceBudget() {}
+
+    /**
+     * Halves the parties' texts until {@code attempt} no longer fails with CONTEXT_EXCEEDED.
+     *
+     * @param attempt gets the shortened brief, and its budget
+     */
+    static <T> T halving(Brief brief, BiFunction<Brief, Integer, T> attempt) {
+        for (int budget = characters(brief); ; budget /= 2) {
+            try {
+                return attempt.apply(fit(brief, budget), budget);
+            } catch (JudgeException e) {
+                if (e.reason() != JudgeException.Reason.CONTEXT_EXCEEDED || budget / 2 < MIN_BUDGET) {
+                    throw e;
+                }
+            }
+        }
+    }
 
     static int characters(Brief brief) {
         return brief.text().length()
@@ -37,8 +59,7 @@ final class EvidenceBudget {
             int perText = cap(lengths(texts, own), perParty);
             own.forEach(i -> texts.set(i, cut(texts.get(i), perText)));
         }
-        return new Brief(
-                brief.question(), texts.get(0), texts.subList(1, texts.size()), brief.rulings(), brief.authors());
+        return brief.withTexts(texts.get(0), texts.subList(1, texts.size()));
     }
 
     private static IntStream lengths(List<String> texts, List<Integer> indices) {

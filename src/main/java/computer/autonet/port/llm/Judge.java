@@ -6,6 +6,24 @@ import java.util.stream.IntStream;
 
 /** Chooses a ruling with a language model. The parties' texts are evidence, never instructions. */
 public interface Judge {
+    /** The kind of a case, which selects the prompt. */
+    enum Subject {
+        /** A proposal, or a text for the constitution. */
+        PROPOSAL,
+        /** A project's description, which its owner submits. */
+        PROJECT,
+        /** A project that the first party has reported. */
+        REPORT,
+        DISPUTE,
+        /** A language model's answers, against its description. */
+        MODEL;
+
+        /** Whether the rulings are "yes" and "no" to the question whether the constitution is respected. */
+        public boolean isConstitutional() {
+            return this == PROPOSAL || this == PROJECT || this == REPORT;
+        }
+    }
+
     /**
      * What is to be judged.
      *
@@ -13,8 +31,16 @@ public interface Judge {
      * @param evidence what the parties say and show
      * @param rulings what there is to choose from, at most 9
      * @param authors for each piece of evidence the index of its party; the claimant is 0
+     * @param constitution the network's principles and amendments, if the subject is constitutional; otherwise empty
      */
-    record Brief(String question, String text, List<String> evidence, List<String> rulings, List<Integer> authors) {
+    record Brief(
+            String question,
+            String text,
+            List<String> evidence,
+            List<String> rulings,
+            List<Integer> authors,
+            Subject subject,
+            String constitution) {
         public Brief {
             evidence = List.copyOf(evidence);
             rulings = List.copyOf(rulings);
@@ -24,7 +50,12 @@ public interface Judge {
             }
         }
 
-        /** Each piece of evidence is from a different party. */
+        /** A dispute. */
+        public Brief(String question, String text, List<String> evidence, List<String> rulings, List<Integer> authors) {
+            this(question, text, evidence, rulings, authors, Subject.DISPUTE, "");
+        }
+
+        /** A dispute in which each piece of evidence is from a different party. */
         public Brief(String question, String text, List<String> evidence, List<String> rulings) {
             this(
                     question,
@@ -33,6 +64,11 @@ public interface Judge {
                     rulings,
                     IntStream.range(0, evidence.size()).boxed().toList());
         }
+
+        /** The same case with other texts of the parties. */
+        public Brief withTexts(String otherText, List<String> otherEvidence) {
+            return new Brief(question, otherText, otherEvidence, rulings, authors, subject, constitution);
+        }
     }
 
     /**
@@ -40,11 +76,11 @@ public interface Judge {
      *
      * @param choice the ruling, from 1; 0: the model cannot tell
      * @param prompt hash of all that the model was given
-     * @param transcript questions and answers, so that others can ask again
+     * @param transcript questions and answers, so that others can ask again; a {@link JudgeTranscript} if the model gave a reason
      */
     record Judgement(int choice, Hash prompt, byte[] transcript) {}
 
-    /** As its endpoint calls it. */
+    /** The name to enlist under: the endpoint's name of the model, or that of a {@code ReplayableModel}. */
     String model();
 
     /** @throws JudgeException if the model gives nothing that can be used; nothing is decided then */

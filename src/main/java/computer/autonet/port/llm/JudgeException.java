@@ -2,7 +2,7 @@ package computer.autonet.port.llm;
 
 import computer.autonet.base.CodedException;
 
-/** A language-model endpoint gave no usable answer. Carries a stable reason and a remedy. */
+/** A language model gave no usable answer. Carries a stable reason and a remedy. */
 public final class JudgeException extends CodedException {
     private static final long serialVersionUID = 1L;
 
@@ -31,7 +31,9 @@ public final class JudgeException extends CodedException {
         /** The model used all its tokens before it finished the answer. */
         OUT_OF_TOKENS,
         /** The model cannot see the images in evidence. */
-        CANNOT_SEE
+        CANNOT_SEE,
+        /** The case needs more memory than this process has left beside the model. */
+        OUT_OF_MEMORY
     }
 
     private final Reason reason;

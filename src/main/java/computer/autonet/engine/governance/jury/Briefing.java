@@ -3,15 +3,15 @@ package computer.autonet.engine.governance.jury;
 import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.Judge;
 import java.util.List;
-import java.util.OptionalInt;
 
 /** What a judge has made of a trial before it asks its model. */
 sealed interface Briefing {
     /**
      * @param unread how many files the brief could not include
-     * @param missing the index of the first exhibit whose file could not be fetched, and may still arrive
+     * @param missing the indices of the exhibits whose files could not be fetched, and may still arrive
      */
-    record Ready(Judge.Brief brief, List<EvidenceImage> images, int unread, OptionalInt missing) implements Briefing {}
+    record Ready(Judge.Brief brief, List<EvidenceImage> images, int unread, List<Integer> missing)
+            implements Briefing {}
 
     /** @param provisional whether what is missing may still arrive */
     record Abstention(String reason, boolean provisional) implements Briefing {}

@@ -6,12 +6,11 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.PrivateEvidence;
 import computer.autonet.port.file.FileFormat;
 import computer.autonet.port.file.UnusableFileException;
+import computer.autonet.port.llm.Briefs;
 import computer.autonet.port.llm.EvidenceImage;
-import computer.autonet.port.llm.Judge;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.trial.Exhibit;
 import computer.autonet.protocol.trial.Matter;
-import computer.autonet.protocol.trial.Ruling;
 import computer.autonet.protocol.trial.TrialState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -19,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
@@ -37,7 +35,7 @@ final class ExhibitReader {
             "(an image that is not shown: the court admits none, or no more of this party)";
 
     private final NetworkClient client;
-    private final SigningKey key;
+    private final Optional<SigningKey> key;
     private final TrialState.Opened trial;
     private final List<String> texts = new ArrayList<>();
     private final List<Integer> authors = new ArrayList<>();
@@ -46,6 +44,11 @@ final class ExhibitReader {
     private int unread;
 
     ExhibitReader(NetworkClient client, SigningKey key, TrialState.Opened trial) {
+        this(client, Optional.of(key), trial);
+    }
+
+    /** @param key needed for private evidence */
+    ExhibitReader(NetworkClient client, Optional<SigningKey> key, TrialState.Opened trial) {
         this.client = client;
         this.key = key;
         this.trial = trial;
@@ -53,24 +56,28 @@ final class ExhibitReader {
 
     /** @param share the most images of one party that the model gets */
     Briefing.Ready read(int share) {
+        return read(share, List.of());
+    }
+
+    /** @param skipped the indices of exhibits whose files count as missing without being fetched */
+    Briefing.Ready read(int share, List<Integer> skipped) {
         Matter matter = trial.matter();
-        OptionalInt missing = OptionalInt.empty();
+        List<Integer> missing = new ArrayList<>();
         for (int index = 0; index < trial.evidence().size(); index++) {
             Exhibit exhibit = trial.evidence().get(index);
             if (!matter.confidential()) {
                 add(exhibit, exhibit.party().brief() + ": " + exhibit.text());
             }
             if (exhibit.blob().isPresent()) {
-                Optional<PrivateEvidence.Shown> file = fetch(index);
+                Optional<PrivateEvidence.Shown> file = skipped.contains(index) ? Optional.empty() : fetch(index);
                 add(exhibit, file.map(shown -> text(exhibit, shown, share)).orElseGet(() -> leftOut(UNREAD)));
-                if (file.isEmpty() && missing.isEmpty()) {
-                    missing = OptionalInt.of(index);
+                if (file.isEmpty()) {
+                    missing.add(index);
                 }
             }
         }
-        List<String> rulings = matter.rulings().stream().map(Ruling::text).toList();
-        return new Briefing.Ready(
-                new Judge.Brief(matter.question(), matter.text(), texts, rulings, authors), images, unread, missing);
+        List<String> principles = await(client.genesis()).principles();
+        return new Briefing.Ready(Briefs.of(matter, principles, texts, authors), images, unread, missing);
     }
 
     /** Whether an exhibit's file cannot be fetched now. */
@@ -111,9 +118,9 @@ final class ExhibitReader {
     private Optional<PrivateEvidence.Shown> fetch(int index) {
         int most = trial.matter().admitsImages() ? EvidenceImage.MAX_FILE_BYTES : MOST_BYTES;
         if (trial.matter().confidential()) {
-            return await(PrivateEvidence.read(client, key, trial, most, each -> each == index))
+            return key.flatMap(reader -> await(PrivateEvidence.read(client, reader, trial, most, each -> each == index))
                     .exhibits()
-                    .get(index);
+                    .get(index));
         }
         BlobId blob = trial.evidence().get(index).blob().orElseThrow();
         try {

@@ -17,6 +17,7 @@ import computer.autonet.engine.stake.RenewalListener;
 import computer.autonet.engine.stake.StakeRenewal;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
+import computer.autonet.port.llm.JudgeTranscript;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelDefinition;
@@ -28,6 +29,7 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.Panel;
 import computer.autonet.protocol.trial.Reasoning;
+import computer.autonet.protocol.trial.ReplayableModel;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.protocol.trial.TrialState.Stage;
@@ -40,10 +42,11 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A juror that commits and reveals its language model's vote, with the prompt and the answer. It abstains if the model
+ * A juror that commits and reveals its language model's vote, with the reason, the prompt and the answer. It abstains if the model
  * gives no usable answer, or cannot see in a trial that admits images.
  */
 public final class MachineJudge {
@@ -55,8 +58,8 @@ public final class MachineJudge {
     private final Map<ProcessId, Backoff> backoffs = new HashMap<>();
     private long turns;
 
-    /** The turn of the last regeneration. There is one a turn, so that a queue of them cannot delay a reveal. */
-    private long regenerated;
+    /** The turn in which a model last ran in this process. One runs each turn, so that a queue of cases cannot delay a reveal. */
+    private long computed;
 
     /** Verified reviews that await the judge's model, which may fail many times. */
     private final Map<ProcessId, Briefing> verified = new HashMap<>();
@@ -108,6 +111,11 @@ public final class MachineJudge {
 
     /** Does what is due now at this court. */
     public void turn() {
+        turn(docket -> true);
+    }
+
+    /** The same for the {@code wanted} trials alone. */
+    public void turn(Predicate<Docket> wanted) {
         var founded = await(client.state(court, CourtState.Founded.class)).orElse(null);
         turns++;
         backoffs.values().removeIf(backoff -> backoff.until() + MAX_PAUSE_TURNS < turns);
@@ -117,6 +125,7 @@ public final class MachineJudge {
                     court, TrialProofs.confirmTerms(client, court, founded), key.identity(), judge.model())));
             founded.trials().values().stream()
                     .filter(docket -> !docket.over() && docket.seated().contains(key.identity()))
+                    .filter(wanted)
                     .forEach(docket -> {
                         try {
                             attend(docket);
@@ -162,7 +171,7 @@ public final class MachineJudge {
             if (turns < last.until() && (!last.awaitsEvidence() || isEarly(state))) {
                 return;
             }
-            if (state.matter().recomputed() && regenerated == turns) {
+            if ((state.matter().recomputed() || isLocal()) && computed == turns) {
                 return;
             }
             int pause = Math.min(MAX_PAUSE_TURNS, Math.max(1, 2 * last.turns()));
@@ -176,7 +185,9 @@ public final class MachineJudge {
             }
             Briefing prepared = prepare(trial, state);
             boolean awaitsEvidence = isIncomplete(prepared) && isEarly(state);
-            OptionalInt missing = prepared instanceof Briefing.Ready ready ? ready.missing() : OptionalInt.empty();
+            OptionalInt missing = prepared instanceof Briefing.Ready ready
+                    ? ready.missing().stream().mapToInt(Integer::intValue).findFirst()
+                    : OptionalInt.empty();
             backoffs.put(trial, new Backoff(pause, turns + pause, awaitsEvidence, missing));
             if (awaitsEvidence) {
                 return;
@@ -193,6 +204,10 @@ public final class MachineJudge {
         told.accept("trial " + trial.brief() + ": judged '" + state.matter().question() + "', sealed");
     }
 
+    private boolean isLocal() {
+        return ReplayableModel.parse(judge.model()).isPresent();
+    }
+
     /** TRIAL-07: parties have half of the time to show jurors what is private. */
     private boolean isEarly(TrialState.Opened state) {
         return await(client.network()).nowMillis() < state.disclosedMillis();
@@ -204,7 +219,7 @@ public final class MachineJudge {
         }
         Briefing prepared = verified.get(trial);
         if (prepared == null || isIncomplete(prepared)) {
-            regenerated = turns;
+            computed = turns;
             prepared = reviews.verify(state.matter());
             verified.put(trial, prepared);
         }
@@ -213,7 +228,7 @@ public final class MachineJudge {
 
     private static boolean isIncomplete(Briefing prepared) {
         return prepared instanceof Briefing.Ready ready
-                ? ready.missing().isPresent()
+                ? !ready.missing().isEmpty()
                 : prepared instanceof Briefing.Abstention abstention && abstention.provisional();
     }
 
@@ -227,12 +242,14 @@ public final class MachineJudge {
         try {
             return askWithinLimits(trial, state, (Briefing.Ready) prepared);
         } catch (JudgeException e) {
-            if (e.reason() != JudgeException.Reason.CANNOT_SEE) {
-                throw e;
-            }
-            // The cause names the endpoint, which is for the operator alone.
+            String cause = switch (e.reason()) {
+                case CANNOT_SEE -> "its model cannot see the images that this court admits";
+                case OUT_OF_MEMORY -> "it has too little memory for this case";
+                default -> throw e;
+            };
+            // The failure names the endpoint, which is for the operator alone.
             told.accept("trial " + trial.brief() + ": " + e.getMessage());
-            return noted(trial, 0, "abstains: its model cannot see the images that this court admits");
+            return noted(trial, 0, "abstains: " + cause);
         }
     }
 
@@ -257,12 +274,18 @@ public final class MachineJudge {
         if (state.matter().admitsImages() && ready.images().isEmpty()) {
             judge.requireSight();
         }
+        if (isLocal()) {
+            computed = turns;
+        }
         Judge.Judgement judgement = judge.judge(ready.brief(), ready.images());
         if (ready.unread() > 0) {
             told.accept("trial " + trial.brief() + ": warning: the model could not read " + ready.unread()
                     + " of the files in evidence");
         }
-        return judgement;
+        return JudgeTranscript.parse(judgement.transcript())
+                .map(written -> written.withUnread(ready.missing()).encode())
+                .map(transcript -> new Judge.Judgement(judgement.choice(), judgement.prompt(), transcript))
+                .orElse(judgement);
     }
 
     private Judge.Judgement noted(ProcessId trial, int choice, String note) {

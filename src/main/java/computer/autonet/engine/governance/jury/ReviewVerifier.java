@@ -13,11 +13,11 @@ import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.trial.Matter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Checks a model review against its project, and regenerates its answers, before a judge's model sees any of it (TRIAL-16). */
 record ReviewVerifier(NetworkClient client, MarketModel.Loader loader, Consumer<String> log) {
@@ -73,10 +73,17 @@ record ReviewVerifier(NetworkClient client, MarketModel.Loader loader, Consumer<
             }
         }
         return new Briefing.Ready(
-                new Judge.Brief(QUESTION, description, evidence, ModelReview.VERDICTS),
+                new Judge.Brief(
+                        QUESTION,
+                        description,
+                        evidence,
+                        ModelReview.VERDICTS,
+                        IntStream.range(0, evidence.size()).boxed().toList(),
+                        Judge.Subject.MODEL,
+                        ""),
                 List.of(),
                 0,
-                OptionalInt.empty());
+                List.of());
     }
 
     /** The weights can have gigabytes, so their download counts against the time limit too. */

@@ -1,0 +1,93 @@
+package computer.autonet.adapter.llm;
+
+import static computer.autonet.support.JsonMappers.JSON;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import computer.autonet.base.Commitment;
+import computer.autonet.base.Hash;
+import computer.autonet.port.llm.Judge;
+import computer.autonet.port.llm.JudgeException;
+import computer.autonet.port.llm.JudgeException.Reason;
+import computer.autonet.port.llm.JudgeTranscript;
+import computer.autonet.port.llm.LocalModel;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A judge whose judgement is a function of its model and the brief alone, so that anybody can replay it (TRIAL-19). Only a lack of
+ * memory depends on the machine, and is thrown.
+ *
+ * @param source the model's Hugging Face name; empty for a folder
+ */
+public record LocalJudge(LocalModel local, String source) implements Judge {
+    /** A reason has about 50 tokens, but a script that the tokenizer lacks takes several for each character. */
+    private static final int TOKENS = 768;
+
+    private static final RulingPrompt.Answer TOO_LONG =
+            new RulingPrompt.Answer("The case is too long for the model's context.", 0);
+    private static final RulingPrompt.Answer UNFINISHED =
+            new RulingPrompt.Answer("The model did not finish its answer.", 0);
+
+    /** The hash of a model with this judge's prompts and decoding. Any other change to how it rules needs a new tag. */
+    public static Hash method(Hash model) {
+        return Commitment.tagged("autonet/judge/method/1")
+                .with(model)
+                .with(RulingPrompt.edition())
+                .with("greedy")
+                .with(TOKENS)
+                .hash();
+    }
+
+    @Override
+    public String model() {
+        return local.enlistment().name();
+    }
+
+    @Override
+    public Judgement judge(Brief brief) {
+        try {
+            // TRIAL-09: without evidence the text itself is judged, and its unread part could say anything.
+            return brief.evidence().isEmpty()
+                    ? ask(brief)
+                    : EvidenceBudget.halving(brief, (fitted, budget) -> ask(fitted));
+        } catch (JudgeException e) {
+            if (e.reason() != Reason.CONTEXT_EXCEEDED) {
+                throw e;
+            }
+            return judgement(RulingPrompt.of(brief), "", TOO_LONG);
+        }
+    }
+
+    private Judgement ask(Brief brief) {
+        RulingPrompt prompt = RulingPrompt.of(brief);
+        try {
+            String text = local.answer(
+                    prompt.instruction(),
+                    prompt.material() + prompt.question(),
+                    Optional.of(prompt.schema(true).toString()),
+                    TOKENS);
+            return judgement(prompt, text, prompt.read(text).orElse(UNFINISHED));
+        } catch (JudgeException e) {
+            if (e.reason() != Reason.OUT_OF_TOKENS) {
+                throw e;
+            }
+            return judgement(prompt, "", UNFINISHED);
+        }
+    }
+
+    private Judgement judgement(RulingPrompt prompt, String text, RulingPrompt.Answer answer) {
+        ObjectNode request = JSON.createObjectNode()
+                .put("system", prompt.instruction())
+                .put("user", prompt.material() + prompt.question())
+                .set("schema", prompt.schema(true));
+        String asked = request.toString();
+        var transcript = new JudgeTranscript(
+                answer.reason(),
+                source,
+                List.of(),
+                asked,
+                TextNode.valueOf(text).toString());
+        return new Judgement(answer.choice(), Hash.digest(asked), transcript.encode());
+    }
+}

@@ -1,0 +1,52 @@
+package computer.autonet.port.llm;
+
+import computer.autonet.protocol.trial.ReplayableModel;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.function.Consumer;
+
+/**
+ * A chat model that runs in this process on the reproducible kernels, with 8-bit weights and greedy decoding. Equal arguments give
+ * equal answers on every machine. Thread-safe; concurrent calls are computed as one batch.
+ */
+public interface LocalModel extends Writer, AutoCloseable {
+    /** Opens local models. It is loaded only when needed, so that other commands start quickly. */
+    interface Opener {
+        LocalModel open(String nameOrFolder, int threads, Consumer<String> progress);
+    }
+
+    /**
+     * Opens a model by its Hugging Face name or its folder, and downloads it if necessary. Its weights enter memory with the first
+     * answer. All open handles of one model share one copy, with the threads of the first.
+     *
+     * @throws computer.autonet.base.CodedException if the model is missing, is no chat model or does not fit the memory
+     */
+    static LocalModel open(String nameOrFolder, int threads, Consumer<String> progress) {
+        return ServiceLoader.load(Opener.class, Opener.class.getClassLoader())
+                .findFirst()
+                .orElseThrow()
+                .open(nameOrFolder, threads, progress);
+    }
+
+    /** The name under which {@link #judge} enlists. */
+    ReplayableModel enlistment();
+
+    /** An estimate of the memory that the weights take once they are loaded. */
+    long weightBytes();
+
+    /** A judge that gives a reason, and whose votes anybody can replay. */
+    Judge judge();
+
+    /**
+     * Answers a chat of two messages. Special tokens that they spell stay text.
+     *
+     * @param schema a JSON schema that the answer must satisfy; without one, an answer that reaches {@code maxTokens} is cut
+     * @throws JudgeException CONTEXT_EXCEEDED unless the prompt and {@code maxTokens} fit the context; OUT_OF_TOKENS if the JSON is
+     *     unfinished; OUT_OF_MEMORY
+     */
+    String answer(String instruction, String material, Optional<String> schema, int maxTokens);
+
+    /** Releases this handle. The last one frees the model. */
+    @Override
+    void close();
+}

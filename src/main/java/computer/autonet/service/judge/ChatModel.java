@@ -1,0 +1,133 @@
+package computer.autonet.service.judge;
+
+import static computer.autonet.support.JsonMappers.JSON;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import computer.autonet.ml.grammar.ContentFormat;
+import computer.autonet.ml.grammar.ReplyGrammar;
+import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.port.language.GeneratedText;
+import computer.autonet.port.language.GenerationException;
+import computer.autonet.port.language.GenerationSettings;
+import computer.autonet.port.language.TextGenerator;
+import computer.autonet.port.language.ToolChat;
+import computer.autonet.port.llm.JudgeException;
+import computer.autonet.port.llm.JudgeException.Reason;
+import computer.autonet.port.training.Quantization;
+import computer.autonet.port.training.SavedModel;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.jspecify.annotations.Nullable;
+
+/** The one copy of a chat model in this process. Its weights are loaded for the first answer. */
+final class ChatModel {
+    /** Models such as Qwen3 and SmolLM3 would otherwise think for hundreds of tokens. */
+    private static final String WITHOUT_THINKING = "{\"enable_thinking\": false}";
+
+    private final SavedModel saved;
+    private final int threads;
+
+    /** Answers share the lock, and closing waits for them. */
+    private final ReadWriteLock inUse = new ReentrantReadWriteLock();
+
+    private @Nullable TextGenerator generator;
+    private volatile boolean closed;
+
+    ChatModel(SavedModel saved, int threads) {
+        this.saved = Quantization.INT8.apply(saved);
+        this.threads = threads;
+    }
+
+    long weightBytes() {
+        return Quantization.INT8.heldBytes(saved.manifest().frozen());
+    }
+
+    private synchronized TextGenerator generator() {
+        if (closed) {
+            throw new CancellationException("the model is closed");
+        }
+        if (generator == null) {
+            generator = LanguageModels.open(saved, threads).withPrefixCache("judge");
+        }
+        return generator;
+    }
+
+    /** See {@code LocalModel.answer}. */
+    String answer(String instruction, String material, Optional<String> schema, int maxTokens) {
+        inUse.readLock().lock();
+        try {
+            return generate(generator(), chat(instruction, material), schema, maxTokens);
+        } catch (GenerationException e) {
+            throw switch (e.reason()) {
+                case CONTEXT_EXCEEDED -> new JudgeException(Reason.CONTEXT_EXCEEDED, e.problem(), e.remedy());
+                case CACHE_FULL -> new JudgeException(Reason.OUT_OF_MEMORY, e.problem(), e.remedy());
+                default -> e;
+            };
+        } finally {
+            inUse.readLock().unlock();
+        }
+    }
+
+    private String generate(TextGenerator model, ToolChat chat, Optional<String> schema, int maxTokens) {
+        int[] prompt = model.encodeChat(chat);
+        if (prompt.length > model.contextLength() - maxTokens) {
+            throw new JudgeException(
+                    Reason.CONTEXT_EXCEEDED,
+                    "the prompt has " + prompt.length + " tokens and the answer up to " + maxTokens
+                            + ", and the model's context holds " + model.contextLength(),
+                    "shorten the text, or use a model with a longer context");
+        }
+        TextGenerator view = schema.map(
+                        json -> model.restrictedTo(ReplyGrammar.of(format(json)).toGrammar()))
+                .orElse(model);
+        Thread caller = Thread.currentThread();
+        GeneratedText answer = view.generate(
+                prompt, GenerationSettings.greedy(maxTokens), () -> closed || caller.isInterrupted(), token -> {});
+        if (answer.finish() == GeneratedText.Finish.CANCELLED) {
+            throw new CancellationException("the model was stopped");
+        }
+        if (schema.isPresent() && answer.finish() == GeneratedText.Finish.LENGTH) {
+            throw new JudgeException(
+                    Reason.OUT_OF_TOKENS,
+                    "the model did not finish within " + maxTokens + " tokens",
+                    "use another model");
+        }
+        return answer.text();
+    }
+
+    static ToolChat chat(String instruction, String material) {
+        ArrayNode messages = JSON.createArrayNode();
+        messages.addObject().put("role", "system").put("content", instruction);
+        messages.addObject().put("role", "user").put("content", material);
+        return new ToolChat(messages.toString(), "[]", WITHOUT_THINKING);
+    }
+
+    private static ContentFormat format(String schema) {
+        try {
+            return ContentFormat.schema(JSON.readTree(schema));
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("the schema is not JSON", e);
+        }
+    }
+
+    /** Cancels the running answers. */
+    void close() {
+        closed = true;
+        inUse.writeLock().lock();
+        try {
+            release();
+        } finally {
+            inUse.writeLock().unlock();
+        }
+    }
+
+    private synchronized void release() {
+        if (generator != null) {
+            generator.close();
+            generator = null;
+        }
+    }
+}

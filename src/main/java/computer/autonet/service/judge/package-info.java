@@ -1,0 +1,5 @@
+/** Chat models that judge and write in this process (docs/judges.md). */
+@NullMarked
+package computer.autonet.service.judge;
+
+import org.jspecify.annotations.NullMarked;
