@@ -28,6 +28,7 @@ public final class Kind implements Comparable<Kind> {
     public static final Kind COMMITTEE = of(8, "committee");
     public static final Kind DAO = of(11, "dao");
     public static final Kind COURT = of(13, "court");
+    public static final Kind MARKET = of(35, "market");
 
     private final int number;
     private final String label;

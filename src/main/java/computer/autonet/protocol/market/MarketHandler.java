@@ -126,7 +126,9 @@ record MarketHandler(MarketState state, Context context) {
         if (!context.sentBy(context.accountOf(command.owner().address()))) {
             return onlyThrough("the founder's account");
         }
-        MarketTransition next = next().record(new MarketEvent.Founded(command.owner(), command.terms()));
+        // MARKET-28: a founder that could leave the economy out would avoid the validators' fee.
+        MarketTerms terms = command.terms().withEconomyIfEnacted(context.law());
+        MarketTransition next = next().record(new MarketEvent.Founded(command.owner(), terms));
         command.backing().ifPresent(unneeded -> next.release(unneeded.owner(), unneeded.lock()));
         return unless(command.terms().unfit(), next::accepted);
     }
@@ -173,7 +175,8 @@ record MarketHandler(MarketState state, Context context) {
                                 0,
                                 0,
                                 Amount.ZERO,
-                                ProviderHistory.NONE)))
+                                ProviderHistory.NONE,
+                                terms().economy().map(economy -> FineLimit.NONE))))
                 .accepted();
     }
 

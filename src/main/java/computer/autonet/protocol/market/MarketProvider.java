@@ -4,6 +4,9 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.law.SilenceFine;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A provider's position in a market.
@@ -12,6 +15,7 @@ import computer.autonet.protocol.law.Parameter;
  * @param pending unanswered requests
  * @param open requests that are not yet settled, and trials
  * @param exposure the cost of those, which the stake may have to refund
+ * @param fineLimit present in a market with an economy
  */
 public record MarketProvider(
         MarketOffer offer,
@@ -22,7 +26,22 @@ public record MarketProvider(
         int pending,
         int open,
         Amount exposure,
-        ProviderHistory history) {
+        ProviderHistory history,
+        Optional<FineLimit> fineLimit) {
+    /** A position in a market without an economy. */
+    public MarketProvider(
+            MarketOffer offer,
+            ProviderStatus status,
+            Hash root,
+            long lock,
+            Amount stake,
+            int pending,
+            int open,
+            Amount exposure,
+            ProviderHistory history) {
+        this(offer, status, root, lock, stake, pending, open, exposure, history, Optional.empty());
+    }
+
     /** MARKET-04: the most that one more request may cost. */
     public Amount room() {
         Amount half = stake.share(1, 2);
@@ -36,21 +55,48 @@ public record MarketProvider(
         return law.share(share, stake).min(stake.minus(stake.min(exposure)));
     }
 
+    /** MARKET-06, MARKET-29: the fine for missing a request that has reserved this cost. */
+    Amount fine(Law law, long request, Amount cost) {
+        if (status != ProviderStatus.ACTIVE || isExcused(request)) {
+            return Amount.ZERO;
+        }
+        Amount charge = penalty(law, Parameter.SILENCE_CHARGE);
+        return fineLimit
+                .map(limit -> SilenceFine.capped(charge, cost).min(limit.amount()))
+                .orElse(charge);
+    }
+
+    /** MARKET-30. */
+    boolean isExcused(long request) {
+        return fineLimit.filter(limit -> limit.excuses(request)).isPresent();
+    }
+
     MarketProvider with(MarketOffer next, ProviderStatus now) {
-        return new MarketProvider(next, now, root, lock, stake, pending, open, exposure, history);
+        return new MarketProvider(next, now, root, lock, stake, pending, open, exposure, history, fineLimit);
     }
 
     MarketProvider holding(Amount cost) {
-        return new MarketProvider(offer, status, root, lock, stake, pending, open + 1, exposure.plus(cost), history);
+        return new MarketProvider(
+                offer, status, root, lock, stake, pending, open + 1, exposure.plus(cost), history, fineLimit);
     }
 
     MarketProvider releasing(Amount cost) {
-        return new MarketProvider(offer, status, root, lock, stake, pending, open - 1, exposure.minus(cost), history);
+        return new MarketProvider(
+                offer, status, root, lock, stake, pending, open - 1, exposure.minus(cost), history, fineLimit);
     }
 
     MarketProvider counting(int morePending, ProviderHistory outcome) {
         return new MarketProvider(
-                offer, status, root, lock, stake, pending + morePending, open, exposure, history.plus(outcome));
+                offer,
+                status,
+                root,
+                lock,
+                stake,
+                pending + morePending,
+                open,
+                exposure,
+                history.plus(outcome),
+                fineLimit);
     }
 
     MarketProvider penalized(Amount lost) {
@@ -63,6 +109,12 @@ public record MarketProvider(
                 pending,
                 open,
                 exposure,
-                history);
+                history,
+                fineLimit);
+    }
+
+    MarketProvider withFineLimit(UnaryOperator<FineLimit> change) {
+        return new MarketProvider(
+                offer, status, root, lock, stake, pending, open, exposure, history, fineLimit.map(change));
     }
 }

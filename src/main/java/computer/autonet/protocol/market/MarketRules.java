@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /** The rules of an inference market. They know prices, deadlines and stakes, and never run a model. */
 public final class MarketRules implements Rules<MarketState, MarketCommand, MarketEvent> {
-    public static final Kind KIND = Kind.of(35, "market");
+    public static final Kind KIND = Kind.MARKET;
 
     /** An input or output as it is logged; with its envelope and signature it fits in one message. */
     public static final int MAX_PAYLOAD_BYTES = 240_000;
@@ -139,6 +139,8 @@ public final class MarketRules implements Rules<MarketState, MarketCommand, Mark
         var next = new MarketTransition(state, context);
         if (ours instanceof BridgeCommand.CheckOpen open) {
             state.terms().flatMap(MarketTerms::chain).ifPresent(to -> next.withdrawRoyalty(to, open.amount()));
+        } else if (ours instanceof AccountCommand.Pay pay) {
+            next.recordFees(pay.payments());
         }
         return next.accepted();
     }

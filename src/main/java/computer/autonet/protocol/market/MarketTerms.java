@@ -5,6 +5,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.bridge.BridgeRules;
 import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.law.Law;
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param windowMillis how long after a request's deadline its answer can be challenged
  * @param blobPayloads whether inputs and answers may be blobs (MARKET-19)
  * @param members the only providers and jurors; empty if the market is open to all (MARKET-26)
+ * @param economy present in every market that was created under rules version 6 or later (MARKET-28)
  */
 public record MarketTerms(
         ProcessId project,
@@ -38,7 +40,8 @@ public record MarketTerms(
         long windowMillis,
         Optional<SoldFunction> function,
         boolean blobPayloads,
-        List<Identity> members) {
+        List<Identity> members,
+        Optional<MarketEconomy> economy) {
     /** Stands for the project in the terms of a function's market. No process has this id. */
     public static final ProcessId NO_PROJECT = new ProcessId(Kind.PROJECT, Hash.of(new byte[Hash.SIZE]));
 
@@ -56,6 +59,34 @@ public record MarketTerms(
 
     public MarketTerms {
         members = List.copyOf(members);
+    }
+
+    /** Terms without an economy, which the rules add if the law has one. */
+    public MarketTerms(
+            ProcessId project,
+            ProcessId court,
+            long royalty,
+            Hash beneficiary,
+            Optional<ChainBeneficiary> chain,
+            Amount minStake,
+            long answerMillis,
+            long windowMillis,
+            Optional<SoldFunction> function,
+            boolean blobPayloads,
+            List<Identity> members) {
+        this(
+                project,
+                court,
+                royalty,
+                beneficiary,
+                chain,
+                minStake,
+                answerMillis,
+                windowMillis,
+                function,
+                blobPayloads,
+                members,
+                Optional.empty());
     }
 
     /** A market that is open to all providers and jurors. */
@@ -141,7 +172,27 @@ public record MarketTerms(
                 windowMillis,
                 function,
                 RulesFeature.FUNCTION_MARKETS.isEnacted(law),
-                members);
+                members,
+                economy);
+    }
+
+    /** MARKET-28: the terms that a market gets if it is created with these under the law. */
+    public MarketTerms withEconomyIfEnacted(Law law) {
+        return new MarketTerms(
+                project,
+                court,
+                royalty,
+                beneficiary,
+                chain,
+                minStake,
+                answerMillis,
+                windowMillis,
+                function,
+                blobPayloads,
+                members,
+                RulesFeature.PROPORTIONAL_FINES.isEnacted(law)
+                        ? Optional.of(new MarketEconomy(NetworkFee.of(law).millionths()))
+                        : Optional.empty());
     }
 
     public MarketTerms withMembers(List<Identity> named) {
@@ -156,7 +207,18 @@ public record MarketTerms(
                 windowMillis,
                 function,
                 blobPayloads,
-                named);
+                named,
+                economy);
+    }
+
+    /** What is withheld from providers' pay and from royalties. */
+    public NetworkFee networkFee() {
+        return economy.map(term -> new NetworkFee(term.networkFee())).orElse(NetworkFee.NONE);
+    }
+
+    /** The provider's part of an answer's cost, before the fee. */
+    public Amount lessRoyalty(Amount cost) {
+        return cost.minus(cost.share(royalty, Law.WHOLE));
     }
 
     /** Whether this identity may be a provider or a juror. */
@@ -171,6 +233,9 @@ public record MarketTerms(
 
     /** A refusal if these terms need later rules than a network has. */
     public Optional<Refusal> unlessEnacted(Law law) {
+        if (economy.isPresent()) {
+            return RulesFeature.PROPORTIONAL_FINES.unlessEnacted(law);
+        }
         if (!members.isEmpty()) {
             return RulesFeature.CONFIDENTIAL_MARKETS.unlessEnacted(law);
         }

@@ -2,6 +2,7 @@ package computer.autonet.protocol.market;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
@@ -9,7 +10,6 @@ import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.bridge.BridgeCommand;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.protocol.challenge.ChallengeVerdict;
-import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Acts;
 import computer.autonet.protocol.process.Code;
@@ -17,6 +17,7 @@ import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.solver.SolverCommand;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,9 +118,8 @@ final class MarketTransition {
         for (Map.Entry<Long, MarketRequest> row : overdue(state.pending(), 0)) {
             Hash address = row.getValue().provider();
             MarketProvider provider = Tables.at(state.providers(), address);
-            Amount charge = provider.status() == ProviderStatus.ACTIVE
-                    ? provider.penalty(context.law(), Parameter.SILENCE_CHARGE)
-                    : Amount.ZERO;
+            Amount charge =
+                    provider.fine(context.law(), row.getKey(), row.getValue().cost());
             pay(address, provider.lock(), List.of(toTreasury(charge)));
             conclude(
                     row.getValue(),
@@ -137,21 +137,18 @@ final class MarketTransition {
         if (due.isEmpty()) {
             return this;
         }
-        Hash beneficiary = terms.chain().isPresent() ? context.self().hash() : terms.beneficiary();
         SortedMap<Long, SortedMap<Hash, Amount>> owed = new TreeMap<>();
         for (Map.Entry<Long, MarketRequest> row : due) {
             MarketRequest request = row.getValue();
-            Amount royalty = request.cost().share(terms.royalty(), Law.WHOLE);
+            Amount earned = terms.lessRoyalty(request.cost());
             SortedMap<Hash, Amount> payees = owed.computeIfAbsent(request.tab(), tab -> new TreeMap<>());
-            payees.merge(beneficiary, royalty, Amount::plus);
-            payees.merge(request.provider(), request.cost().minus(royalty), Amount::plus);
+            payees.merge(beneficiary(), request.cost().minus(earned), Amount::plus);
+            payees.merge(request.provider(), earned, Amount::plus);
         }
         record(new MarketEvent.Settled(due.get(due.size() - 1).getKey()));
         owed.forEach((number, payees) -> {
-            MarketTab tab = Tables.at(state.tabs(), number);
-            pay(
-                    lockOwner(tab),
-                    tab.lock(),
+            payEarnings(
+                    Tables.at(state.tabs(), number),
                     payees.entrySet().stream()
                             .map(payee -> new Payment(payee.getKey(), payee.getValue()))
                             .toList());
@@ -159,6 +156,44 @@ final class MarketTransition {
         });
         due.stream().map(row -> row.getValue().provider()).distinct().forEach(this::continueLeaving);
         return this;
+    }
+
+    private Hash beneficiary() {
+        MarketTerms terms = state.terms().orElseThrow();
+        return terms.chain().isPresent() ? context.self().hash() : terms.beneficiary();
+    }
+
+    /** MARKET-28: an order with a fee asks for the account's answer, which leads to {@link #recordFees}. */
+    private void payEarnings(MarketTab tab, List<Payment> earnings) {
+        List<Payment> payments = state.terms().orElseThrow().networkFee().withhold(earnings, context.genesis());
+        if (payments.size() > earnings.size()) {
+            acts.ask(context.accountOf(lockOwner(tab)), new AccountCommand.Pay(tab.lock(), payments));
+        } else {
+            pay(lockOwner(tab), tab.lock(), payments);
+        }
+    }
+
+    /**
+     * MARKET-31: adds each provider's part of a paid order's fee to its record. An order that bounces adds nothing, or a provider
+     * could buy from itself and withdraw the tab's lock during an outage.
+     */
+    MarketTransition recordFees(List<Payment> paid) {
+        Amount fee = paid.get(paid.size() - 1).amount();
+        List<Payment> earnings = paid.subList(0, paid.size() - 1);
+        Amount total = earnings.stream().map(Payment::amount).reduce(Amount.ZERO, Amount::plus);
+        for (Payment earning : earnings) {
+            Amount part = fee.share(earning.amount().units(), total.units());
+            if (!part.isZero() && !isOnlyRoyalty(earning.owner())) {
+                acts.send(context.owned(Kind.SOLVER, earning.owner()), new SolverCommand.RecordFee(part));
+            }
+        }
+        return this;
+    }
+
+    private boolean isOnlyRoyalty(Hash payee) {
+        return payee.equals(beneficiary())
+                && state.terms().orElseThrow().royalty() > 0
+                && !state.providers().containsKey(payee);
     }
 
     /** MARKET-08: the stake pays the refund, so that a challenge cannot hold a payment back until its lock has ended. */
@@ -182,6 +217,13 @@ final class MarketTransition {
                         new Payment(trial.challenger(), reward.plus(fees)),
                         toTreasury(slash.minus(reward))));
         record(new MarketEvent.Adjudged(request, verdict, refund.plus(fees), slash));
+        // MARKET-31: also without an economy, or a cheat could keep its record clean by lying only in older markets.
+        if (wrong && RulesFeature.REPUTATION.isEnacted(context.law())) {
+            acts.send(
+                    context.owned(Kind.SOLVER, trial.provider()),
+                    new SolverCommand.RecordConviction(
+                            state.terms().orElseThrow().court(), request));
+        }
         if (verdict.outcome() == ChallengeOutcome.UNDECIDED) {
             trial.answer().ifPresent(answer -> reopen(request, trial, answer));
         }

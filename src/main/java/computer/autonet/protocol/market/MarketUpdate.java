@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 
 /** Applies one event to the tables of a market. */
 final class MarketUpdate {
+    private final Optional<MarketTerms> terms;
     private SortedMap<Hash, MarketProvider> providers;
     private SortedMap<Long, MarketTab> tabs;
     private SortedMap<Long, MarketRequest> pending;
@@ -20,6 +21,7 @@ final class MarketUpdate {
     private MarketDebts debts;
 
     private MarketUpdate(MarketState state) {
+        terms = state.terms();
         providers = state.providers();
         tabs = state.tabs();
         pending = state.pending();
@@ -40,13 +42,15 @@ final class MarketUpdate {
     }
 
     static MarketState extended(MarketState state, long byMillis) {
-        return new MarketUpdate(state).build(state.founder(), state.terms(), state.outageMillis() + byMillis);
+        var update = new MarketUpdate(state);
+        state.providers().keySet().forEach(address -> update.changeFineLimit(address, FineLimit::afterOutage));
+        return update.build(state.founder(), state.terms(), state.outageMillis() + byMillis);
     }
 
-    private MarketState build(Optional<Identity> founder, Optional<MarketTerms> terms, long outageMillis) {
+    private MarketState build(Optional<Identity> founder, Optional<MarketTerms> fixed, long outageMillis) {
         return new MarketState(
                 founder,
-                terms,
+                fixed,
                 providers,
                 tabs,
                 pending,
@@ -80,10 +84,16 @@ final class MarketUpdate {
                     endPending(answer.request(), ProviderHistory.ANSWER).answered(answer.units(), answer.slot());
             answered = Tables.with(answered, answer.request(), request);
             reserve(request);
+            Amount stake = Tables.at(providers, request.provider()).stake();
+            changeFineLimit(
+                    request.provider(),
+                    limit -> limit.earning(terms.orElseThrow().lessRoyalty(request.cost()), stake));
         } else if (event instanceof MarketEvent.Declined declined) {
             endPending(declined.request(), ProviderHistory.DECLINE);
         } else if (event instanceof MarketEvent.Missed missed) {
-            endPending(missed.request(), ProviderHistory.MISS);
+            boolean excused = Tables.at(providers, missed.provider()).isExcused(missed.request());
+            endPending(missed.request(), excused ? ProviderHistory.NONE : ProviderHistory.MISS);
+            changeFineLimit(missed.provider(), limit -> limit.fined(missed.charge()));
             changeProvider(missed.provider(), provider -> provider.penalized(missed.charge()));
         } else if (event instanceof MarketEvent.Settled settled) {
             for (Map.Entry<Long, MarketRequest> row : answered.entrySet().stream()
@@ -147,6 +157,7 @@ final class MarketUpdate {
 
     private MarketRequest endPending(long number, ProviderHistory outcome) {
         MarketRequest request = Tables.at(pending, number);
+        changeFineLimit(request.provider(), limit -> limit.resumed(pending.lastKey()));
         pending = Tables.without(pending, number);
         release(request, request.cost());
         changeProvider(request.provider(), provider -> provider.counting(-1, outcome));
@@ -165,6 +176,10 @@ final class MarketUpdate {
 
     private void changeTab(long number, UnaryOperator<MarketTab> change) {
         tabs = Tables.with(tabs, number, change.apply(Tables.at(tabs, number)));
+    }
+
+    private void changeFineLimit(Hash address, UnaryOperator<FineLimit> change) {
+        changeProvider(address, provider -> provider.withFineLimit(change));
     }
 
     private void changeProvider(Hash address, UnaryOperator<MarketProvider> change) {

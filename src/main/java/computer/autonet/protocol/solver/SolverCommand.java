@@ -1,5 +1,6 @@
 package computer.autonet.protocol.solver;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
@@ -8,7 +9,7 @@ import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.role.Service;
 import java.util.List;
 
-/** What a solver's process is asked to do, by its owner's signature or by a project. */
+/** What a solver's process is asked to do, by its owner's signature, by a project or by a market. */
 public sealed interface SolverCommand extends Command {
     <R> R accept(Visitor<R> visitor);
 
@@ -40,6 +41,22 @@ public sealed interface SolverCommand extends Command {
         }
     }
 
+    /** From a market: this fee was withheld from a payment to the owner (SOLV-06). */
+    record RecordFee(Amount fee) implements SolverCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
+    /** From a market: its court found the owner's answer to this request false (SOLV-07). */
+    record RecordConviction(ProcessId court, long request) implements SolverCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
     /** An answer to each command. */
     interface Visitor<R> {
         R on(Declare command);
@@ -47,5 +64,9 @@ public sealed interface SolverCommand extends Command {
         R on(Assign command);
 
         R on(Release command);
+
+        R on(RecordFee command);
+
+        R on(RecordConviction command);
     }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.solver;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
@@ -20,7 +21,8 @@ public sealed interface SolverEvent extends Event {
 
         @Override
         public SolverState evolve(SolverState state) {
-            return new SolverState(Optional.of(owner), capacity, projects, state.assignments(), state.record());
+            return new SolverState(
+                    Optional.of(owner), capacity, projects, state.assignments(), state.record(), state.provided());
         }
     }
 
@@ -32,7 +34,8 @@ public sealed interface SolverEvent extends Event {
                     state.capacity(),
                     state.projects(),
                     Tables.with(state.assignments(), reference, project),
-                    state.record());
+                    state.record(),
+                    state.provided());
         }
     }
 
@@ -44,7 +47,24 @@ public sealed interface SolverEvent extends Event {
                     state.capacity(),
                     state.projects(),
                     Tables.without(state.assignments(), reference),
-                    state.record().after(service));
+                    state.record().after(service),
+                    state.provided());
+        }
+    }
+
+    /** A market withheld this fee from the owner's earnings. */
+    record FeeRecorded(Amount fee) implements SolverEvent {
+        @Override
+        public SolverState evolve(SolverState state) {
+            return state.with(state.provider().plus(fee));
+        }
+    }
+
+    /** A court found an answer of the owner false. */
+    record ConvictionRecorded(ProviderConviction conviction) implements SolverEvent {
+        @Override
+        public SolverState evolve(SolverState state) {
+            return state.with(state.provider().plus(conviction));
         }
     }
 }

@@ -11,6 +11,7 @@ import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Decides for solvers: nobody works without having offered to, nor beyond what it offered. */
 public final class SolverRules implements Rules<SolverState, SolverCommand, SolverEvent> {
@@ -95,6 +96,28 @@ public final class SolverRules implements Rules<SolverState, SolverCommand, Solv
             return Acts.<SolverEvent>in(context)
                     .event(new SolverEvent.Released(command.reference(), command.service()))
                     .accept();
+        }
+
+        /** SOLV-06. */
+        @Override
+        public Decision<SolverEvent> on(SolverCommand.RecordFee command) {
+            return ifFromMarket(() -> new SolverEvent.FeeRecorded(command.fee()));
+        }
+
+        /** SOLV-07. */
+        @Override
+        public Decision<SolverEvent> on(SolverCommand.RecordConviction command) {
+            return ifFromMarket(() -> new SolverEvent.ConvictionRecorded(new ProviderConviction(
+                    command.court(), 1, context.sender(), command.request(), context.timestampMillis())));
+        }
+
+        private Decision<SolverEvent> ifFromMarket(Supplier<SolverEvent> event) {
+            return context.sentByKind(Kind.MARKET)
+                    ? Acts.<SolverEvent>in(context).event(event.get()).accept()
+                    : Decision.refuse(
+                            Code.NOT_AUTHORISED,
+                            "only a market adds to a provider's record",
+                            "sell answers at a market");
         }
     }
 }

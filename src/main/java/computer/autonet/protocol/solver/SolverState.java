@@ -14,18 +14,39 @@ import java.util.SortedMap;
  *
  * @param owner absent until it has declared something
  * @param assignments the project of each round attempt that it works on now
+ * @param provided the owner's record as a provider; absent until a market has added to it
  */
 public record SolverState(
         Optional<Identity> owner,
         int capacity,
         List<ProcessId> projects,
         SortedMap<Hash, ProcessId> assignments,
-        ServiceRecord record) {
+        ServiceRecord record,
+        Optional<ProviderRecord> provided) {
     static final SolverState EMPTY =
             new SolverState(Optional.empty(), 0, List.of(), Tables.empty(), ServiceRecord.NONE);
 
     public SolverState {
         projects = List.copyOf(projects);
         assignments = Tables.copyOf(assignments);
+    }
+
+    /** The state of a solver that has never been a provider. */
+    public SolverState(
+            Optional<Identity> owner,
+            int capacity,
+            List<ProcessId> projects,
+            SortedMap<Hash, ProcessId> assignments,
+            ServiceRecord record) {
+        this(owner, capacity, projects, assignments, record, Optional.empty());
+    }
+
+    /** The owner's reputation across markets. */
+    public ProviderRecord provider() {
+        return provided.orElse(ProviderRecord.NONE);
+    }
+
+    SolverState with(ProviderRecord next) {
+        return new SolverState(owner, capacity, projects, assignments, record, Optional.of(next));
     }
 }
