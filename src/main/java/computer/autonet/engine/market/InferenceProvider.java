@@ -68,6 +68,7 @@ public final class InferenceProvider implements AutoCloseable {
     private final long answerMillis;
     private final Optional<SoldFunction> function;
     private final BannedFunctions bans;
+    private final ReplySender sender;
 
     /** Whether the log has changed this provider's status since it was read. A read carries every provider's key. */
     private final AtomicBoolean stale = new AtomicBoolean(true);
@@ -106,6 +107,7 @@ public final class InferenceProvider implements AutoCloseable {
         this.answerMillis = terms.answerMillis();
         this.function = terms.function();
         this.bans = new BannedFunctions(market.client());
+        this.sender = new ReplySender(this.market, key);
     }
 
     /** Loads the model, takes up requests that are still pending, and stakes unless this key has a stake already. */
@@ -121,6 +123,7 @@ public final class InferenceProvider implements AutoCloseable {
             }
         });
         watch = market.client().watch(market.id(), now.nextSlot(), entry -> observe(entry.draft(), network));
+        var unused = watch.ended().whenComplete((done, failure) -> sender.endAll());
         if (now.state().providers().containsKey(address)) {
             market.submit(key, new MarketCommand.Offer(offer));
         } else {
@@ -218,6 +221,7 @@ public final class InferenceProvider implements AutoCloseable {
                 .filter(request -> request.state().provider().equals(address))
                 .ifPresent(request -> accept(request, request.askedMillis() + answerMillis - network.nowMillis()));
         for (Event event : entry.events()) {
+            sender.ended(LoggedRequest.endedBy(event));
             if (event instanceof MarketEvent.Adjudged
                     || (event instanceof MarketEvent.Offered offered
                             && offered.provider().equals(address))) {
@@ -233,6 +237,7 @@ public final class InferenceProvider implements AutoCloseable {
 
     private void accept(LoggedRequest request, long leftMillis) {
         long number = request.number();
+        sender.asked(number);
         Optional<RequestSecret> secret =
                 request.ask().map(ask -> RequestSecret.of(decryption.decapsulate(ask.envelope()), ask.tab()));
         // With the hash of another salt, a buyer could later show jurors that a correct answer does not decrypt.
@@ -251,8 +256,7 @@ public final class InferenceProvider implements AutoCloseable {
         // Transfers are outside the queue, so the model computes one request while others arrive and leave.
         failWith(
                 reply,
-                request.payload()
-                        .fetch(market.client())
+                sender.transfer(number, reply::isDone, () -> request.payload().fetch(market.client()))
                         .thenAccept(found -> found.flatMap(encrypted -> secret.isPresent()
                                         ? secret.get().open(RequestSecret.Part.INPUT, encrypted)
                                         : found)
@@ -310,12 +314,11 @@ public final class InferenceProvider implements AutoCloseable {
         }
         Bytes encrypted = seal(secret, RequestSecret.Part.OUTPUT, output.bytes());
         answerBytes.addAndGet(encrypted.size());
-        return MarketPayload.store(
-                        market.client(),
-                        key,
-                        address,
-                        encrypted,
-                        request.state().acceptsBlob())
+        boolean blobs = request.state().acceptsBlob();
+        return sender.transfer(
+                        request.number(),
+                        cancelled,
+                        () -> MarketPayload.store(market.client(), key, address, encrypted, blobs))
                 .thenApply(stored ->
                         new MarketCommand.Answer(request.number(), output.units(), stored.inline(), stored.blob()));
     }
@@ -349,7 +352,7 @@ public final class InferenceProvider implements AutoCloseable {
     }
 
     private void send(long number, MarketCommand reply) {
-        var unused = market.client().submit(key, market.id(), reply).whenComplete((receipt, failure) -> {
+        var unused = sender.send(number, reply).whenComplete((receipt, failure) -> {
             replies.remove(number);
             if (failure != null) {
                 log.accept("the reply to request " + number + " was not accepted: "
@@ -379,6 +382,7 @@ public final class InferenceProvider implements AutoCloseable {
     /** Stops answering without telling the market. */
     @Override
     public void close() {
+        sender.endAll();
         if (watch != null) {
             watch.close();
         }

@@ -11,6 +11,7 @@ import computer.autonet.engine.batch.AnswerKeeper;
 import computer.autonet.engine.batch.BatchJournal;
 import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.engine.batch.LocalPieces;
+import computer.autonet.engine.batch.PatientMarket;
 import computer.autonet.engine.batch.PieceBuyer;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.engine.batch.TabMarket;
@@ -148,7 +149,8 @@ final class TabPurchase {
         var keeper = new AnswerKeeper(journal, rows, cache);
         try (var local = new LocalPieces(rows, work.format(), work.local());
                 var sellers =
-                        new TabMarket(at, order.payer().key(), funds.tab(), work.round(), order.providers(), limited)) {
+                        new TabMarket(at, order.payer().key(), funds.tab(), work.round(), order.providers(), limited);
+                var patient = new PatientMarket(sellers, session.client().timer(), progress)) {
             if (order.share() > 0) {
                 var unused = local.load();
             }
@@ -160,7 +162,7 @@ final class TabPurchase {
                     limited,
                     session.client().timer()::millis,
                     progress);
-            var buyer = new PieceBuyer(job, sellers, new SecureRandom());
+            var buyer = new PieceBuyer(job, patient, new SecureRandom());
             try {
                 buyer.run(keeper::update);
                 keeper.finish();
