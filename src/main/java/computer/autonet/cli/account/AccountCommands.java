@@ -205,10 +205,10 @@ public final class AccountCommands implements Runnable {
         return stakes;
     }
 
-    /** A process that holds a lock in its own escrow names no end. */
+    /** A provider's stake, and a lock in a process's own escrow, last until their holder releases them. */
     private static String until(Lock lock) {
         return lock.untilMillis() == Long.MAX_VALUE
-                ? "released"
+                ? "no expiry"
                 : Instant.ofEpochMilli(lock.untilMillis()).toString();
     }
 
