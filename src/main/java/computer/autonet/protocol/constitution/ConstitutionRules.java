@@ -55,7 +55,7 @@ public final class ConstitutionRules implements Rules<ConstitutionState, Constit
                 Tables.empty(),
                 Optional.empty(),
                 false,
-                Optional.empty(),
+                genesis.judgesCourt(),
                 0);
     }
 

@@ -166,20 +166,14 @@ public final class ReportTrial {
 
     /** A court of language models may give seconds for evidence and appeal, which is too short for people. */
     private static CourtTerms withReportTime(CourtTerms terms, Context context) {
-        long full = context.law().get(Parameter.REPORT_TIME);
-        long millis =
-                Math.max(Math.min(full, MIN_SCALED_MILLIS), context.genesis().scaledMillis(full));
-        return new CourtTerms(
-                terms.seats(),
-                terms.fee(),
-                terms.bond(),
-                millis,
-                terms.sealMillis(),
-                terms.openMillis(),
-                millis,
-                terms.models(),
-                terms.images(),
-                terms.jurors());
+        long millis = reportMillis(context.genesis(), context.law());
+        return terms.withTimes(millis, millis);
+    }
+
+    /** REPORT-03: the time that people have to answer or appeal. */
+    static long reportMillis(Genesis genesis, Law law) {
+        long full = law.get(Parameter.REPORT_TIME);
+        return Math.max(Math.min(full, MIN_SCALED_MILLIS), genesis.scaledMillis(full));
     }
 
     /** The filing's report, if it is one, with its jurors. */
