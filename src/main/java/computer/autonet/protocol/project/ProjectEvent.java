@@ -40,12 +40,14 @@ public sealed interface ProjectEvent extends Event {
     /**
      * @param funds on their way to the escrow
      * @param paysJurors whether the escrow pays the jurors of a ban (PROJ-37)
+     * @param networkFee millionths of each earning that go to the validators (FEE-02)
      */
-    record Founded(Identity owner, ProjectTerms terms, Amount funds, boolean reportable, boolean paysJurors)
+    record Founded(
+            Identity owner, ProjectTerms terms, Amount funds, boolean reportable, boolean paysJurors, long networkFee)
             implements ProjectEvent {
-        /** A project that pays no jurors. */
+        /** A project that pays no jurors and no validators. */
         public Founded(Identity owner, ProjectTerms terms, Amount funds, boolean reportable) {
-            this(owner, terms, funds, reportable, false);
+            this(owner, terms, funds, reportable, false, 0);
         }
 
         /** A project that cannot be reported. */
@@ -58,7 +60,7 @@ public sealed interface ProjectEvent extends Event {
             return new ProjectState.Founded(
                     owner,
                     terms,
-                    new Escrow(funds, 0),
+                    new Escrow(funds, 0, networkFee),
                     Tables.empty(),
                     Tables.empty(),
                     List.of(),
@@ -234,7 +236,7 @@ public sealed interface ProjectEvent extends Event {
         @Override
         public ProjectState evolve(ProjectState state) {
             var f = founded(state, this);
-            return f.with(new Escrow(Amount.ZERO, f.escrow().lock()));
+            return f.with(f.escrow().settled(f.escrow().lock()));
         }
     }
 
@@ -248,7 +250,7 @@ public sealed interface ProjectEvent extends Event {
         public ProjectState evolve(ProjectState state) {
             var funding = stage(state, Stage.Funding.class, this);
             return founded(state, this)
-                    .with(new Escrow(Amount.ZERO, lock))
+                    .with(founded(state, this).escrow().settled(lock))
                     .with(new Stage.Seeding(funding.proposal(), 0));
         }
     }

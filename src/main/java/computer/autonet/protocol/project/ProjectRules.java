@@ -6,6 +6,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.account.Backing;
+import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.aggregator.AggregatorCommand;
 import computer.autonet.protocol.committee.CommitteeCommand;
@@ -79,7 +80,8 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
                 command.terms(),
                 funds,
                 RulesFeature.PROJECT_REPORTS.isEnacted(context.law()),
-                RulesFeature.FAIR_REPORTS.isEnacted(context.law())));
+                RulesFeature.FAIR_REPORTS.isEnacted(context.law()),
+                NetworkFee.of(context.law()).millionths()));
         long joining =
                 command.terms().joiningTime(context.genesis().timeDivisor()).toMillis();
         if (joining > 0) {

@@ -383,7 +383,7 @@ public sealed interface ProjectState {
             for (Earning earning : earnings) {
                 Member member = next.roster.get(earning.member());
                 if (member != null) {
-                    next = next.with(earning.member(), member.earn(earning.amount()));
+                    next = next.with(earning.member(), member.earn(escrow.fee().net(earning.amount())));
                 }
             }
             return next;
