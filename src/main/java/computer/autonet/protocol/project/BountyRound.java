@@ -14,17 +14,25 @@ import java.util.List;
  * @param offered the remainder of the bounty before this round
  * @param removedMicros the share of the loss that it removed, in millionths
  * @param holders every solver that was drawn
+ * @param floorMicros the share of the loss that it had to remove to reach the floor, in millionths (BOUNTY-12)
  */
-public record BountyRound(int round, Amount offered, long removedMicros, List<HolderPay> holders) {
+public record BountyRound(int round, Amount offered, long removedMicros, List<HolderPay> holders, long floorMicros) {
     public BountyRound {
         holders = List.copyOf(holders);
+    }
+
+    /** A round that pays for all the loss that it removes. */
+    public BountyRound(int round, Amount offered, long removedMicros, List<HolderPay> holders) {
+        this(round, offered, removedMicros, holders, 0);
     }
 
     /** BOUNTY-05: the division of the current round's pay. */
     static BountyRound of(ProjectState.Founded project, List<Identity> drawn, TaskResult result) {
         BountyFit fit = result.report().flatMap(RoundReport::bounty).orElseThrow();
-        Amount offered = BountyStatus.of(project).orElseThrow().remainder();
-        Amount pool = offered.share(fit.removedMicros(), Law.WHOLE);
+        BountyStatus status = BountyStatus.of(project).orElseThrow();
+        Amount offered = status.remainder();
+        long floor = status.nextFloorMicros();
+        Amount pool = pool(offered, fit.removedMicros(), floor);
         return new BountyRound(
                 project.round(),
                 offered,
@@ -35,7 +43,20 @@ public record BountyRound(int round, Amount offered, long removedMicros, List<Ho
                                 HolderOutcome.of(holder, result, fit),
                                 fit.weights().getOrDefault(holder, 0L),
                                 pool.share(fit.shares().getOrDefault(holder, 0L), Law.WHOLE)))
-                        .toList());
+                        .toList(),
+                floor);
+    }
+
+    /** BOUNTY-12: what all holders of a round earn together. */
+    public static Amount pool(Amount offered, long removedMicros, long floorMicros) {
+        return offered.share(Math.max(0, removedMicros - floorMicros), Law.WHOLE - floorMicros);
+    }
+
+    /** The floor as a share of the loss that a round leaves; 0 if the round has reached it. */
+    public static long floorAfter(long removedMicros, long floorMicros) {
+        return removedMicros >= floorMicros
+                ? 0
+                : (floorMicros - removedMicros) * Law.WHOLE / (Law.WHOLE - removedMicros);
     }
 
     /** The sum of the holders' pay. */

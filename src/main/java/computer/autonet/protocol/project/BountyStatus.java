@@ -2,6 +2,8 @@ package computer.autonet.protocol.project;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.protocol.task.BountyTerms;
 import java.util.List;
 import java.util.Optional;
@@ -38,12 +40,41 @@ public final class BountyStatus {
                 .count();
     }
 
-    /** The holders' pay in the rounds that are not withdrawn. */
-    public Amount awarded() {
+    /** The published rounds that are not withdrawn. */
+    public List<BountyRound> validRounds() {
         return rounds().stream()
                 .filter(round -> !project.isWithdrawn(round.round()))
-                .map(BountyRound::awarded)
-                .reduce(Amount.ZERO, Amount::plus);
+                .toList();
+    }
+
+    /** The holders' pay in those rounds. */
+    public Amount awarded() {
+        return validRounds().stream().map(BountyRound::awarded).reduce(Amount.ZERO, Amount::plus);
+    }
+
+    /** BOUNTY-12: the share of the current loss that is left to remove before pay starts, in millionths. */
+    public long nextFloorMicros() {
+        long floor = terms.floor().map(BountyFloor::removedMicros).orElse(0L);
+        for (BountyRound round : validRounds()) {
+            floor = BountyRound.floorAfter(round.removedMicros(), floor);
+        }
+        return floor;
+    }
+
+    /** BOUNTY-13: whether a bounty with a floor has lowered the loss, and its latest round has not. */
+    boolean hasStalled() {
+        List<BountyRound> valid = validRounds();
+        return terms.floor().isPresent()
+                && valid.stream().anyMatch(round -> round.removedMicros() > 0)
+                && valid.get(valid.size() - 1).removedMicros() == 0;
+    }
+
+    /** BOUNTY-14: whether no round can start, because the owner does not supply test rows. */
+    public boolean isOwnerAway() {
+        Stage stage = project.stage();
+        Member owner = project.roster().get(new MemberKey(Role.PROPOSER, project.owner()));
+        return !(stage instanceof Stage.Complete)
+                && (stage instanceof Stage.Paused || owner == null || owner.away() || owner.leaving());
     }
 
     /** What later rounds can pay, or what returns to the owner at the end. */

@@ -85,7 +85,7 @@ sealed interface PayPolicy {
         return round;
     }
 
-    /** BOUNTY-05: holders earn the share of the remaining bounty that equals the share of the loss that they remove. */
+    /** BOUNTY-05: holders earn the share of the remaining bounty that equals the share of the loss that they remove beyond any floor. */
     record Bounty(BountyTerms bounty) implements PayPolicy {
         @Override
         public Payout payout(
@@ -143,8 +143,12 @@ sealed interface PayPolicy {
         @Override
         public boolean hasBoughtNothing(ProjectState.Founded state) {
             List<BountyRound> rounds = state.ledgerOrInitial().rounds();
+            // A round that stays below the floor pays nothing, but the next one can build on it.
             return !rounds.isEmpty()
-                    && rounds.stream().allMatch(round -> round.awarded().isZero());
+                    && rounds.stream()
+                            .allMatch(round -> bounty.floor().isPresent()
+                                    ? round.removedMicros() == 0
+                                    : round.awarded().isZero());
         }
 
         @Override

@@ -15,6 +15,7 @@ import computer.autonet.protocol.process.DistinctEntries;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.task.BestRound;
+import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.protocol.task.BountyTerms;
 import computer.autonet.protocol.task.Quorum;
 import computer.autonet.protocol.task.Safeguards;
@@ -325,7 +326,21 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
                 .or(() -> unfitForBounty(chosen))
                 .or(() -> unfitReward(bounty.amount()))
                 .or(() -> unfitOffer(bounty))
-                .or(() -> unfitJoiningTime(bounty.joiningMillis()));
+                .or(() -> unfitJoiningTime(bounty.joiningMillis()))
+                .or(() -> bounty.floor().flatMap(this::unfitFloor));
+    }
+
+    /** BOUNTY-12. */
+    private Optional<Refusal> unfitFloor(BountyFloor floor) {
+        return RulesFeature.BOUNTY_FLOORS
+                .unlessEnacted(law)
+                .or(() ->
+                        floor.removedMicros() < 0 || floor.removedMicros() > BountyFloor.MAX_MICROS || floor.rows() < 1
+                                ? no(
+                                        "a floor of " + floor.removedMicros() + " millionths from " + floor.rows()
+                                                + " rows",
+                                        "give 0 to " + BountyFloor.MAX_MICROS + " millionths, and at least one row")
+                                : Optional.empty());
     }
 
     private Optional<Refusal> unfitForBounty(Safeguards chosen) {

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 public final class RoundRanking {
     private final Optional<BestRound> term;
     private final List<RoundLoss> losses;
+    private final Optional<BountyStatus> bounty;
 
     /** The published rounds that are not withdrawn, ascending. Each was trained from the one before it. */
     private final int[] valid;
@@ -21,6 +22,7 @@ public final class RoundRanking {
     RoundRanking(ProjectState.Founded state) {
         term = state.terms().scalingOrNone().bestRound();
         losses = state.scalingOrInitial().losses();
+        bounty = BountyStatus.of(state);
         valid = IntStream.rangeClosed(1, state.models().size())
                 .filter(round -> !state.isWithdrawn(round))
                 .toArray();
@@ -51,10 +53,11 @@ public final class RoundRanking {
         return rounds().stream().filter(eligible::test).findFirst().orElse(0);
     }
 
-    /** BEST-05: whether the patience is used up. */
+    /** BEST-05, BOUNTY-13: whether the patience is used up, or a bounty has stopped gaining. */
     boolean hasStalled() {
         int patience = term.map(BestRound::patience).orElse(0);
-        return patience > 0 && valid.length > patience && best() < valid[valid.length - patience];
+        return (patience > 0 && valid.length > patience && best() < valid[valid.length - patience])
+                || bounty.filter(BountyStatus::hasStalled).isPresent();
     }
 
     /** Two committees measure each model. The higher loss counts, so that one alone cannot make its round unbeatable. */

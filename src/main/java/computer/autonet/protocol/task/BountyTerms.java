@@ -2,6 +2,7 @@ package computer.autonet.protocol.task;
 
 import computer.autonet.base.Amount;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An offer to pay holders of private data for the held-out loss that they remove (BOUNTY-01). The project's reward is then the fee of
@@ -12,8 +13,15 @@ import java.util.List;
  * @param joiningMillis how long it waits in any case, before the network's time divisor
  * @param label the column to predict, for listings; the owner's unchecked text
  * @param columns the first {@link #MAX_COLUMNS} other columns that a holder needs, likewise
+ * @param floor if present, pay counts from it, and the bounty ends when its rounds stop gaining (BOUNTY-12, BOUNTY-13)
  */
-public record BountyTerms(Amount amount, int minHolders, long joiningMillis, String label, List<String> columns) {
+public record BountyTerms(
+        Amount amount,
+        int minHolders,
+        long joiningMillis,
+        String label,
+        List<String> columns,
+        Optional<BountyFloor> floor) {
     /** The state keeps every holder's pay in every round. */
     public static final int MAX_ROUNDS = 16;
 
@@ -28,12 +36,21 @@ public record BountyTerms(Amount amount, int minHolders, long joiningMillis, Str
         columns = List.copyOf(columns);
     }
 
+    /** Terms without a floor. */
+    public BountyTerms(Amount amount, int minHolders, long joiningMillis, String label, List<String> columns) {
+        this(amount, minHolders, joiningMillis, label, columns, Optional.empty());
+    }
+
+    public BountyTerms withFloor(BountyFloor value) {
+        return new BountyTerms(amount, minHolders, joiningMillis, label, columns, Optional.of(value));
+    }
+
     /** BOUNTY-06: the highest fee of one round, at which all fees are a tenth of the bounty. */
     public Amount maxFee(int rounds) {
         return amount.share(1, BOUNTY_PER_FEE * rounds);
     }
 
     BountyTerms withoutColumns() {
-        return new BountyTerms(amount, minHolders, joiningMillis, "", List.of());
+        return new BountyTerms(amount, minHolders, joiningMillis, "", List.of(), floor);
     }
 }

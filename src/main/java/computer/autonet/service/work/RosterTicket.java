@@ -38,7 +38,7 @@ public record RosterTicket(Role role, double value) {
 
     /** Spreads the other workers over the first half of the joining time, so that each sees the earlier stakes. */
     boolean isDue(ProjectState.Founded project, long nowMillis, long timeDivisor) {
-        long length = project.terms().scalingOrNone().joiningTime(timeDivisor).toMillis();
+        long length = project.terms().joiningTime(timeDivisor).toMillis();
         return wins()
                 || !project.stage().isJoiningTime()
                 || nowMillis >= project.stage().deadlineMillis() - length + (long) (value * length / 2);
