@@ -32,7 +32,7 @@ public final class ModelPool {
     private static final long BUILT_IN_BYTES = 512L << 20;
 
     private final MarketModel.Loader loader;
-    private final long heapBytes;
+    private volatile long heapBytes;
     private final Executor closer;
     private final AtomicLong usedBytes = new AtomicLong();
     private final AtomicBoolean jurorLacksRoom = new AtomicBoolean();
@@ -79,6 +79,11 @@ public final class ModelPool {
         this.closer = closer;
         this.loader = loader;
         this.heapBytes = heapBytes;
+    }
+
+    /** Treats the heap as smaller from now on, because a model outside this pool stays in it. */
+    public synchronized void leaveRoomFor(long bytes) {
+        heapBytes -= bytes;
     }
 
     /**
