@@ -21,6 +21,7 @@ public final class ProgressMeter implements AutoCloseable {
     public static final String BYTES = "bytes";
 
     private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long MANY_ITEMS = 100;
     private static final double MEBIBYTE = 1 << 20;
 
     private record Sample(long nanos, double done) {}
@@ -136,7 +137,9 @@ public final class ProgressMeter implements AutoCloseable {
         if (!hasTotal() || count > total) {
             return Activity.of(activity + ": " + format(count) + " " + shownUnit + " so far");
         }
-        Optional<Duration> left = measured <= 0
+        // The first of many items may have waited for a whole batch.
+        boolean tooEarly = done == 1 && partial == 0 && total > MANY_ITEMS;
+        Optional<Duration> left = measured <= 0 || tooEarly
                 ? Optional.empty()
                 : Optional.of(Duration.ofNanos(Math.round((nanos - older.nanos()) * (total - count) / measured)));
         return new Activity(

@@ -57,6 +57,15 @@ class ProgressMeterTest {
     }
 
     @Test
+    void theFirstRowOfABatchGivesNoEstimate() {
+        try (var scope = scope();
+                var meter = ProgressMeter.start("predicting", 2_000, "rows")) {
+            work(meter, 1, 1_500);
+        }
+        assertThat(shown).extracting(Activity::text).containsExactly("predicting: 1 of 2,000 rows", "");
+    }
+
+    @Test
     void aPartOnAnotherThreadGivesAnEstimateBeforeItEnds() {
         try (var scope = scope();
                 var meter = ProgressMeter.start("training", 10, "steps")) {

@@ -1,15 +1,18 @@
 package computer.autonet.ml.model;
 
+import computer.autonet.base.Tables;
 import computer.autonet.port.training.BlobRef;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The blobs of a model's frozen weights by name. The contents may be produced at each access. */
 public record FrozenBlobs(Map<String, BlobRef> references, Map<String, byte[]> contents) {
     /** Hashes the contents. */
     public static FrozenBlobs of(Map<String, byte[]> contents) {
-        Map<String, BlobRef> references = new TreeMap<>();
-        contents.forEach((name, content) -> references.put(name, BlobRef.of(content)));
-        return new FrozenBlobs(references, contents);
+        Map<String, BlobRef> references = List.copyOf(contents.keySet()).parallelStream()
+                .collect(Collectors.toMap(name -> name, name -> BlobRef.of(Tables.at(contents, name))));
+        return new FrozenBlobs(new TreeMap<>(references), contents);
     }
 }

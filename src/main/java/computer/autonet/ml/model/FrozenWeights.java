@@ -1,7 +1,6 @@
 package computer.autonet.ml.model;
 
 import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.ml.weights.StoredTensor;
 import computer.autonet.port.training.BlobRef;
@@ -126,24 +125,24 @@ public final class FrozenWeights {
     /** Encodes tensors as blobs by name, asking {@code source} for one tensor at a time. */
     public static Map<String, byte[]> encode(Map<String, int[]> shapes, BiFunction<String, int[], float[]> source) {
         Map<String, byte[]> blobs = new TreeMap<>();
-        List<NamedTensor> pending = new ArrayList<>();
+        Map<String, int[]> pending = new LinkedHashMap<>();
         shapes.forEach((name, shape) -> {
-            var tensor = new NamedTensor(name, shape, source.apply(name, shape));
-            long size =
-                    pending.stream().mapToLong(other -> other.values().length).sum();
-            if (size > 0 && size + tensor.values().length > VALUES_PER_BLOB) {
-                flush(pending, blobs);
+            long bytes =
+                    pending.values().stream().mapToLong(Safetensors::floatBytes).sum();
+            if (bytes > 0 && bytes + Safetensors.floatBytes(shape) > (long) Float.BYTES * VALUES_PER_BLOB) {
+                flush(pending, source, blobs);
             }
-            pending.add(tensor);
+            pending.put(name, shape);
         });
-        flush(pending, blobs);
+        flush(pending, source, blobs);
         return blobs;
     }
 
-    private static void flush(List<NamedTensor> pending, Map<String, byte[]> blobs) {
+    private static void flush(
+            Map<String, int[]> pending, BiFunction<String, int[], float[]> source, Map<String, byte[]> blobs) {
         blobs.put(
                 String.format(Locale.ROOT, "base-%03d.safetensors", blobs.size() + 1),
-                Safetensors.write(pending, Map.of()));
+                Safetensors.writeFrom(pending, source));
         pending.clear();
     }
 }

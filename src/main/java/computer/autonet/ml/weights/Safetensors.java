@@ -2,6 +2,7 @@ package computer.autonet.ml.weights;
 
 import static computer.autonet.support.JsonMappers.JSON;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingException.Reason;
@@ -9,6 +10,8 @@ import computer.autonet.support.SafetensorsHeader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.FloatBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * Reads and writes the <a href="https://github.com/huggingface/safetensors#format">safetensors format</a>: the length
@@ -248,6 +252,17 @@ public final class Safetensors {
                 metadata);
     }
 
+    /** The bytes of {@link #write} without metadata. It asks {@code source} for one tensor at a time, and keeps none. */
+    public static byte[] writeFrom(Map<String, int[]> shapes, BiFunction<String, int[], float[]> source) {
+        byte[] header = header(shapes, JSON.missingNode());
+        long size = shapes.values().stream().mapToLong(Safetensors::floatBytes).sum();
+        ByteBuffer file =
+                ByteBuffer.allocate(Math.toIntExact(header.length + size)).put(header);
+        FloatBuffer values = file.order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer();
+        shapes.forEach((name, shape) -> values.put(new NamedTensor(name, shape, source.apply(name, shape)).values()));
+        return file.array();
+    }
+
     /** Like {@link #write}, for tensors of any encoding. */
     public static byte[] writeStored(List<Item> tensors, Map<String, String> metadata) {
         ObjectNode sortedMetadata = JSON.createObjectNode();
@@ -270,15 +285,24 @@ public final class Safetensors {
 
     /** The start of a PyTorch checkpoint of any size, which the F32 values of these tensors must follow in order. */
     public static byte[] header(Map<String, int[]> shapes) {
+        return header(shapes, JSON.createObjectNode().put("format", "pt"));
+    }
+
+    private static byte[] header(Map<String, int[]> shapes, JsonNode metadata) {
         List<SafetensorsHeader.Entry> entries = new ArrayList<>();
         long size = 0;
         for (var tensor : shapes.entrySet()) {
-            long end = size + Arrays.stream(tensor.getValue()).asLongStream().reduce(Float.BYTES, Math::multiplyExact);
+            long end = size + floatBytes(tensor.getValue());
             entries.add(new SafetensorsHeader.Entry(
                     tensor.getKey(), fields(StoredTensor.Encoding.F32, tensor.getValue()), size, end));
             size = end;
         }
-        return new SafetensorsHeader(entries, JSON.createObjectNode().put("format", "pt")).toBytes();
+        return new SafetensorsHeader(entries, metadata).toBytes();
+    }
+
+    /** The size of an F32 tensor. */
+    public static long floatBytes(int[] shape) {
+        return Arrays.stream(shape).asLongStream().reduce(Float.BYTES, Math::multiplyExact);
     }
 
     private static ObjectNode fields(StoredTensor.Encoding encoding, int[] shape) {

@@ -120,8 +120,9 @@ final class EmbeddingTask implements FileTask, ResultLayout {
                                             .texts()));
                     return;
                 }
-                EncoderInputs.read(file, request.input(), EncoderInputs.Pairs.NEVER, Optional.empty(), row -> {
-                    rows(reader, row.line(), List.of(row.text())).forEach(rows::add);
+                reader.readRows(file, EncoderInputs.Pairs.NEVER, prefix, input -> {}, (row, tokens) -> {
+                    var unused = tokens.get();
+                    rows.add(row(row.text()));
                     lines.add(new InputLines.Line(Long.toString(row.line()), "", row.kept(), 1, ""));
                 });
             });
@@ -130,9 +131,11 @@ final class EmbeddingTask implements FileTask, ResultLayout {
 
     private List<BatchRow> rows(EncoderReader reader, long line, List<String> texts) {
         var unused = reader.tokenize(line, Optional.empty(), prefix, texts, input -> {});
-        return texts.stream()
-                .map(text -> new BatchRow(PieceRows.text(prefix + text), 1, ModelFormats.EMBEDDING_BYTES, Bytes.EMPTY))
-                .toList();
+        return texts.stream().map(this::row).toList();
+    }
+
+    private BatchRow row(String text) {
+        return new BatchRow(PieceRows.text(prefix + text), 1, ModelFormats.EMBEDDING_BYTES, Bytes.EMPTY);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package computer.autonet.service.batch;
 
 import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.dataset.EncoderInputs;
 import computer.autonet.ml.data.dataset.TextInputs;
 import computer.autonet.ml.data.text.InputTokenizer;
 import computer.autonet.port.market.TokenRows;
@@ -8,7 +9,9 @@ import computer.autonet.port.training.DataFileException;
 import computer.autonet.service.serve.Predictor;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Reads the input of a job for a text encoder, and counts the texts that it will not see whole (BATCH-11). */
@@ -44,6 +47,24 @@ final class EncoderReader implements AutoCloseable {
         return request.input().text().isEmpty() && request.encoder().query().isEmpty() && BatchLines.areIn(file);
     }
 
+    /** Passes on each row of a table or a text file, with a function that gives its tokens as {@link #tokenize} does. */
+    void readRows(
+            DataFile file,
+            EncoderInputs.Pairs pairs,
+            String prefix,
+            Consumer<TokenRows.Input> check,
+            BiConsumer<EncoderInputs.Row, Supplier<List<TokenRows.Input>>> rows) {
+        EncoderInputs.read(file, request.input(), pairs, request.encoder().query(), batch -> {
+            List<InputTokenizer.Tokenized> all =
+                    encode(batch.stream().map(row -> new InputTokenizer.Text(row.query(), prefix + row.text())));
+            for (int i = 0; i < batch.size(); i++) {
+                EncoderInputs.Row row = batch.get(i);
+                List<InputTokenizer.Tokenized> own = all.isEmpty() ? all : all.subList(i, i + 1);
+                rows.accept(row, () -> count(row.line(), row.query(), List.of(row.text()), own, check));
+            }
+        });
+    }
+
     /**
      * Tokenizes the texts of one input, and counts the input once for each kind of loss.
      *
@@ -53,9 +74,21 @@ final class EncoderReader implements AutoCloseable {
      */
     List<TokenRows.Input> tokenize(
             long line, Optional<String> query, String prefix, List<String> texts, Consumer<TokenRows.Input> check) {
-        List<InputTokenizer.Tokenized> tokenized = tokenizer.stream()
-                .flatMap(known -> texts.stream().map(text -> known.encode(query, prefix + text)))
-                .toList();
+        List<InputTokenizer.Tokenized> tokenized =
+                encode(texts.stream().map(text -> new InputTokenizer.Text(query, prefix + text)));
+        return count(line, query, texts, tokenized, check);
+    }
+
+    private List<InputTokenizer.Tokenized> encode(Stream<InputTokenizer.Text> texts) {
+        return tokenizer.map(known -> known.encodeAll(texts.toList())).orElse(List.of());
+    }
+
+    private List<TokenRows.Input> count(
+            long line,
+            Optional<String> query,
+            List<String> texts,
+            List<InputTokenizer.Tokenized> tokenized,
+            Consumer<TokenRows.Input> check) {
         List<TokenRows.Input> inputs =
                 tokenized.stream().map(InputTokenizer.Tokenized::input).toList();
         inputs.forEach(check);

@@ -54,12 +54,7 @@ public record JobModel(
         boolean takesPieces,
         Supplier<Map<String, byte[]>> preprocessing,
         Supplier<MarketModel> local) {
-    /** A trained model's folder or archive, or a pretrained base by its name or folder. */
-    public static JobModel local(Path source, Quantization quantization, int threads, Consumer<String> progress) {
-        return local(source, quantization, EncoderUse.OWN_JOB, threads, progress);
-    }
-
-    /** The same, with the function that {@code use} selects if it is a pretrained encoder. */
+    /** A trained model's folder or archive, or a pretrained base by its name or folder. {@code use} selects an encoder's function. */
     public static JobModel local(
             Path source, Quantization quantization, EncoderUse use, int threads, Consumer<String> progress) {
         if (namesBase(source)) {

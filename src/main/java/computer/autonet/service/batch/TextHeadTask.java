@@ -84,12 +84,8 @@ final class TextHeadTask implements FileTask {
                 if (batchLines) {
                     readBatchLines(reader, file, rows, lines);
                 } else {
-                    EncoderInputs.read(
-                            file,
-                            request.input(),
-                            pairs(),
-                            request.encoder().query(),
-                            row -> add(reader, row, rows, lines));
+                    reader.readRows(
+                            file, pairs(), "", this::requireReadable, (row, tokens) -> add(row, tokens, rows, lines));
                 }
             });
         }
@@ -109,15 +105,16 @@ final class TextHeadTask implements FileTask {
                 "give a table of texts, or add --embed for /v1/embeddings");
         BatchLines.read(file, request, URLS, rows, lines, line -> {
             RerankRequest asked = RerankRequest.ofBatchLine(line.body());
-            return rows(reader, line.line(), Optional.of(asked.query()), asked.documents());
+            return rows(reader.tokenize(
+                    line.line(), Optional.of(asked.query()), "", asked.documents(), this::requireReadable));
         });
     }
 
-    private void add(EncoderReader reader, EncoderInputs.Row row, RowSpool rows, InputLines lines) {
+    private void add(EncoderInputs.Row row, Supplier<List<TokenRows.Input>> tokens, RowSpool rows, InputLines lines) {
         String origin = Long.toString(row.line());
         List<BatchRow> encoded;
         try {
-            encoded = rows(reader, row.line(), row.query(), List.of(row.text()));
+            encoded = rows(tokens.get());
         } catch (UserError e) {
             if (!request.keepGoing()) {
                 throw FileInference.badRow(request, "line " + origin, e);
@@ -130,8 +127,12 @@ final class TextHeadTask implements FileTask {
         lines.add(new InputLines.Line(origin, tagsTokens ? row.text() : "", row.kept(), 1, ""));
     }
 
-    private List<BatchRow> rows(EncoderReader reader, long line, Optional<String> query, List<String> texts) {
-        return reader.tokenize(line, query, "", texts, input -> PretrainedHeads.requireReadable(input, limits)).stream()
+    private void requireReadable(TokenRows.Input input) {
+        PretrainedHeads.requireReadable(input, limits);
+    }
+
+    private List<BatchRow> rows(List<TokenRows.Input> inputs) {
+        return inputs.stream()
                 .map(input -> new BatchRow(
                         input.toBytes(),
                         1,

@@ -80,11 +80,11 @@ final class ServedTextHead implements AutoCloseable {
                         input,
                         reranks() ? EncoderInputs.Pairs.USUALLY : EncoderInputs.Pairs.IF_NAMED,
                         Optional.empty(),
-                        row -> {
+                        batch -> batch.forEach(row -> {
                             PredictionModel.requireBounded(inputs.size() + 1);
                             inputs.add(tokenize(row.query(), row.text(), "input"));
                             lines.add(Long.toString(row.line()));
-                        }));
+                        })));
         warnings(inputs).forEach(warning -> notes.accept("warning: " + warning));
         return NeuralNetwork.split(
                         IntStream.range(0, inputs.size()).toArray(),

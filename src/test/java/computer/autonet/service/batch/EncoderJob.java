@@ -22,6 +22,8 @@ final class EncoderJob {
     /** The notes that had been given when the model was first needed, which is when a buyer would begin to pay. */
     List<String> notesBeforeComputing = List.of();
 
+    boolean keepGoing;
+
     private final Path model;
     private final Path out;
 
@@ -49,7 +51,7 @@ final class EncoderJob {
                 });
         var request = new FileRequest(
                 ModelFiles.InputFile.of(input),
-                new PredictionOutput(Optional.of(out), probabilities, true, false),
+                new PredictionOutput(Optional.of(out), probabilities, true, keepGoing),
                 false,
                 PromptSettings.DEFAULTS,
                 Optional.empty(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import computer.autonet.ml.model.bert.TinyHeads;
 import computer.autonet.ml.model.vision.TinyBackbone;
@@ -80,6 +81,29 @@ class EncoderJobsTest {
                 .endsWith(",7");
         assertThat(LocalModels.predict(model, input, "--embed").at("/predictions/1/embedding"))
                 .hasSize(16);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"in.csv", "in.txt"})
+    void rowsThatAreTokenizedTogetherKeepTheirOrderAroundABadRow(String name) throws IOException {
+        EncoderJob job = job(TinyHeads.classifier(folder.resolve("model")));
+        List<String> texts = List.of("good film", "bad", "ann in paris");
+        List<JsonNode> alone = job.run(file("three.txt", String.join("\n", texts)));
+        boolean table = name.endsWith(".csv");
+        String bad = table ? "too,many,cells" : "x".repeat(DataLimits.MAX_ROW_CHARS + 1);
+        List<String> lines = IntStream.range(0, 600)
+                .mapToObj(i -> i == 300 ? bad : (table ? i + "," : "") + texts.get(i % 3))
+                .toList();
+        job.keepGoing = true;
+
+        List<JsonNode> rows = job.run(file(name, (table ? "id,text\n" : "") + String.join("\n", lines)));
+
+        assertThat(rows).hasSize(600);
+        assertThat(rows.get(300).get("error").asText()).contains("line " + (table ? 302 : 301));
+        IntStream.range(0, 600)
+                .filter(i -> i != 300)
+                .forEach(i -> assertThat(rows.get(i).get("probability"))
+                        .isEqualTo(alone.get(i % 3).get("probability")));
     }
 
     @Test

@@ -9,6 +9,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PieceRows;
@@ -262,8 +263,12 @@ class FileInferenceTest {
         Path input = Files.write(
                 folder.resolve("texts.txt"),
                 IntStream.range(0, 300).mapToObj(i -> "good " + i).toList());
-        JobModel base =
-                JobModel.local(LocalModels.tinyEncoder(folder.resolve("encoder")), Quantization.NONE, 1, line -> {});
+        JobModel base = JobModel.local(
+                LocalModels.tinyEncoder(folder.resolve("encoder")),
+                Quantization.NONE,
+                EncoderUse.OWN_JOB,
+                1,
+                line -> {});
         var computed = new AtomicInteger();
         var dies = new AtomicBoolean(true);
         MarketModel honest = base.local().get();

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
+import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.Pieces;
@@ -48,7 +49,7 @@ class TextTaskTest {
     @BeforeAll
     static void write() throws IOException {
         tiny = TinyLlama.write(folder.resolve("tiny"));
-        model = JobModel.local(tiny, Quantization.NONE, 1, line -> {});
+        model = JobModel.local(tiny, Quantization.NONE, EncoderUse.OWN_JOB, 1, line -> {});
     }
 
     private static Path file(String name, String content) throws IOException {
@@ -185,6 +186,7 @@ class TextTaskTest {
         JobModel agent = JobModel.local(
                 ScriptedLlama.write(folder.resolve("agent"), List.of("Hm"), List.of()),
                 Quantization.NONE,
+                EncoderUse.OWN_JOB,
                 1,
                 line -> {});
         String chat = """

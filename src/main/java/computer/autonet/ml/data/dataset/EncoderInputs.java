@@ -9,6 +9,7 @@ import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
 import computer.autonet.ml.data.table.TextLines;
 import computer.autonet.port.training.ModelFiles;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,18 +36,64 @@ public final class EncoderInputs {
     /** One input, as the file spells it. A missing cell is an empty text. */
     public record Row(long line, Optional<String> query, String text, Map<String, String> kept) {}
 
+    /** Collects rows until their number or their length makes tokenizing on several threads worthwhile. */
+    private static final class Batcher {
+        private static final int ROWS = 256;
+        private static final int CHARS = 1 << 20;
+
+        private final Consumer<List<Row>> batches;
+        private final List<Row> pending = new ArrayList<>();
+        private long chars;
+
+        Batcher(Consumer<List<Row>> batches) {
+            this.batches = batches;
+        }
+
+        void add(Row row) {
+            pending.add(row);
+            chars += row.text.length()
+                    + row.query.map(String::length).orElse(0)
+                    + row.kept.values().stream().mapToLong(String::length).sum();
+            if (pending.size() == ROWS || chars >= CHARS) {
+                flush();
+            }
+        }
+
+        void flush() {
+            List<Row> batch = List.copyOf(pending);
+            pending.clear();
+            chars = 0;
+            batches.accept(batch);
+        }
+    }
+
     private EncoderInputs() {}
 
-    /** Unless the input names a column, it takes "text", then "document" or "passage" for a pair, and then the only one. */
+    /**
+     * Passes on the rows in batches. Unless the input names a column, it takes "text", then "document" or "passage" for a pair, and then
+     * the only one.
+     */
     public static void read(
-            DataFile file, ModelFiles.InputFile input, Pairs pairs, Optional<String> queryName, Consumer<Row> rows) {
+            DataFile file,
+            ModelFiles.InputFile input,
+            Pairs pairs,
+            Optional<String> queryName,
+            Consumer<List<Row>> batches) {
+        var rows = new Batcher(batches);
+        read(file, input, pairs, queryName, rows);
+        rows.flush();
+    }
+
+    private static void read(
+            DataFile file, ModelFiles.InputFile input, Pairs pairs, Optional<String> queryName, Batcher rows) {
         if (input.text().isEmpty()
                 && input.keep().isEmpty()
                 && queryName.isEmpty()
                 && PLAIN_TEXT.matcher(file.name()).matches()) {
             file.note("each line of " + file.name() + " is one input; if it is a table, name a column with --text");
             warnOfSingleTexts(file, pairs);
-            TextLines.forEach(file, (line, number) -> rows.accept(new Row(number, Optional.empty(), line, Map.of())));
+            TextLines.forEach(
+                    file, rows::flush, (line, number) -> rows.add(new Row(number, Optional.empty(), line, Map.of())));
             return;
         }
         TableFile table = TableFile.open(file, List.of(input.text().orElse("text")));
@@ -66,10 +113,10 @@ public final class EncoderInputs {
             file.warn("the column 'query' is not read; if the model classifies pairs of texts, add --query query");
         }
         KeptColumns kept = KeptColumns.find(table, input.keep());
-        BadRows.report(file.notes(), () -> {}, kept::cells);
+        BadRows.report(file.notes(), rows::flush, kept::cells);
         table.forEach(
                 "reading",
-                row -> rows.accept(
+                row -> rows.add(
                         new Row(row.line(), query.map(column -> cell(row, column)), cell(row, text), kept.cells(row))));
         table.skipped().forEach(skipped -> file.note(table.name() + ": " + skipped.describe()));
     }

@@ -36,7 +36,12 @@ public final class TextLines {
 
     /** Streams the lines with their numbers. There is at least one. A line that is longer than a row may be is a bad row. */
     public static void forEach(DataFile file, ObjLongConsumer<String> lines) {
-        BadRows.report(file.notes(), () -> {}, cells -> Map.of());
+        forEach(file, () -> {}, lines);
+    }
+
+    /** The same for a caller that holds lines back. {@code flush} passes them on before a bad row is reported. */
+    public static void forEach(DataFile file, Runnable flush, ObjLongConsumer<String> lines) {
+        BadRows.report(file.notes(), flush, cells -> Map.of());
         forEachAllowed(file, lines);
     }
 

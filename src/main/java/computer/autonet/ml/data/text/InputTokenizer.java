@@ -34,6 +34,11 @@ public final class InputTokenizer implements AutoCloseable {
     /** The words that the model reads, and the number of all its tokens. */
     public record Words(List<Word> words, int tokens) {}
 
+    /** A text, or the pair of a query and a text. */
+    public record Text(Optional<String> query, String text) {}
+
+    private record Read(String prepared, TextTokenizer.Tokens tokens, boolean cut) {}
+
     private static final Pattern PUNCTUATION = Pattern.compile("\\p{P}");
 
     private final SentenceTokenizer sentences;
@@ -51,15 +56,31 @@ public final class InputTokenizer implements AutoCloseable {
 
     /** Tokenizes a text, or the pair of a query and the text. Of a pair that is too long, the longer part is cut first. */
     public Tokenized encode(Optional<String> query, String text) {
-        String prepared = prepare(text);
-        TextTokenizer.Tokens read =
-                sentences.tokenizer().tokens(query.map(this::prepare).map(this::readable), prepared);
+        return count(read(new Text(query, text)));
+    }
+
+    /** As {@link #encode}, on several threads. */
+    public List<Tokenized> encodeAll(List<Text> texts) {
+        return texts.parallelStream().map(this::read).toList().stream()
+                .map(this::count)
+                .toList();
+    }
+
+    /** The native tokenizer is thread-safe, and so is this. */
+    private Read read(Text given) {
+        String prepared = prepare(given.text);
+        TextTokenizer.Tokens tokens =
+                sentences.tokenizer().tokens(given.query.map(this::prepare).map(this::readable), prepared);
+        boolean clipped = sentences.clips(given.text)
+                || given.query.filter(sentences::clips).isPresent();
+        return new Read(prepared, tokens, tokens.cut() || clipped);
+    }
+
+    private Tokenized count(Read read) {
         return new Tokenized(
-                new TokenRows.Input(read.ids(), read.firstSegment()),
-                read.cut()
-                        || sentences.clips(text)
-                        || query.filter(sentences::clips).isPresent(),
-                coverage.add(prepared, read));
+                new TokenRows.Input(read.tokens.ids(), read.tokens.firstSegment()),
+                read.cut,
+                coverage.add(read.prepared, read.tokens));
     }
 
     /** An unpaired surrogate would reach the tokenizer as several characters, and shift the offsets. */
