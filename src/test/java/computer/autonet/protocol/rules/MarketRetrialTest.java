@@ -32,6 +32,7 @@ import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Decision;
+import computer.autonet.protocol.solver.SolverCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -133,6 +134,22 @@ class MarketRetrialTest {
         market.state = market.rules.extended(market.state, outage);
         market.nowMillis += outage;
         accepted(challenge());
+    }
+
+    @Test
+    void market28Market31AnOlderMarketKeepsItsPayAndRecordsConvictionsAfterTheEnactment() {
+        answered(5);
+        market.law = market.law.with(Parameter.RULES_VERSION, 6);
+        accepted(challenge());
+        var verdict = new ChallengeVerdict(COURT, ChallengeOutcome.FALSE);
+        accepted(market.ask(COURT, new MarketCommand.Adjudge(request, Optional.of(verdict))));
+        assertThat(market.sent(SolverCommand.class))
+                .containsExactly(new SolverCommand.RecordConviction(COURT, request));
+
+        market.deadline();
+        assertThat(market.sent(AccountCommand.Pay.class).get(0).payments())
+                .containsExactlyInAnyOrder(
+                        new Payment(BOB.address(), PRICE), new Payment(ALICE.address(), Amount.ZERO));
     }
 
     @Test

@@ -14,6 +14,7 @@ import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.engine.batch.BuyerSample;
 import computer.autonet.port.market.MarketModel;
+import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.market.MarketStakes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** What a cheat gains over honest work in a simulated batch job, in ATN. Computing a piece costs its whole price, which favours cheats most. */
+/** What a cheat gains over honest work in a simulated batch job, in ATN. Computing a piece costs its whole pay, which favours cheats most. */
 record MarketCheating(long seed, Amount pieceCost) {
     /** More than one block of the sample. */
     static final int PIECES = 24;
@@ -57,7 +58,7 @@ record MarketCheating(long seed, Amount pieceCost) {
         long computed = IntStream.range(0, bought.size())
                 .filter(piece -> !pieces.contains(piece))
                 .count();
-        return end(sim, CHEAP).subtract(cost(computed)).doubleValue();
+        return end(sim, CHEAP).subtract(pay(computed)).doubleValue();
     }
 
     /** A provider names an answer that it never computed or stored. */
@@ -84,7 +85,7 @@ record MarketCheating(long seed, Amount pieceCost) {
             sim.file(BUYER, good.challenge());
         }
         BigDecimal gain = end(sim, BUYER).add(cost(answers));
-        assertThat(sim.profit(CHEAP)).as("the honest provider's pay").isEqualByComparingTo(cost(answers));
+        assertThat(sim.profit(CHEAP)).as("the honest provider's pay").isEqualByComparingTo(pay(answers));
         return gain.doubleValue();
     }
 
@@ -95,6 +96,12 @@ record MarketCheating(long seed, Amount pieceCost) {
 
     private BigDecimal cost(long pieces) {
         return new BigDecimal(pieceCost.share(1, UNITS).share(pieces * UNITS, 1).units(), Amount.DECIMALS);
+    }
+
+    /** The cost less the validators' fee. */
+    private BigDecimal pay(long pieces) {
+        Amount gross = Amount.parseTokens(cost(pieces).toPlainString());
+        return new BigDecimal(NetworkFee.of(KnownVersions.latest()).net(gross).units(), Amount.DECIMALS);
     }
 
     private static BigDecimal end(SimulatedMarket sim, int person) {

@@ -16,6 +16,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.client.internal.ProviderRecords;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.port.market.MarketModel;
@@ -29,6 +30,7 @@ import computer.autonet.protocol.market.MarketEvent;
 import computer.autonet.protocol.market.MarketOffer;
 import computer.autonet.protocol.market.ProviderHistory;
 import computer.autonet.protocol.program.ProgramRequest;
+import computer.autonet.protocol.solver.ProviderRecord;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,8 +81,8 @@ class MarketSimulationTest {
 
         new MoneyInvariants(sim.workshop.world).assertBounded(sim.market.id(), 200_000, 8);
         assertThat(sim.profit(BUYER)).isEqualByComparingTo("-20");
-        assertThat(sim.profit(CHEAP)).isEqualByComparingTo("16");
-        assertThat(sim.total(SimulatedMarket.BENEFICIARY)).hasToString("4");
+        assertThat(sim.profit(CHEAP)).isEqualByComparingTo("15.68");
+        assertThat(sim.total(SimulatedMarket.BENEFICIARY)).hasToString("3.92");
         assertThat(sim.workshop.logged(sim.workshop.world.account(key(BUYER).identity()), AccountEvent.Locked.class))
                 .hasSize(1);
         assertThat(sim.workshop.world.host(sim.market.id()).journal)
@@ -103,11 +105,11 @@ class MarketSimulationTest {
         assertThat(sim.logged(MarketEvent.Missed.class))
                 .as("one charge per absence")
                 .map(missed -> missed.charge().toString())
-                .containsExactly("2", "0");
+                .containsExactly("0.008", "0");
         sim.finish();
 
         assertThat(sim.profit(BUYER)).isEqualByComparingTo("-0.05");
-        assertThat(sim.profit(CHEAP)).isEqualByComparingTo("-1.984");
+        assertThat(sim.profit(CHEAP)).isEqualByComparingTo("0.00768");
     }
 
     @Test
@@ -183,10 +185,14 @@ class MarketSimulationTest {
         sim.judge();
         sim.finish();
 
+        ProviderRecord record = sim.market.await(ProviderRecords.read(sim.market.client(), address(CHEAP)));
+        assertThat(record.isConvictedBy(sim.court.court)).as("MARKET-31").isTrue();
+        assertThat(sim.market.await(ProviderRecords.read(sim.market.client(), address(BUYER))))
+                .isEqualTo(ProviderRecord.NONE);
         assertThat(sim.profit(BUYER)).as("half of the slash, less the fees").isEqualByComparingTo("7");
         assertThat(sim.profit(CHEAP))
                 .as("the slash and the royalty")
-                .isEqualByComparingTo(overcharges ? "-20.004" : "-20.002");
+                .isEqualByComparingTo(overcharges ? "-20.00432" : "-20.00216");
     }
 
     @ParameterizedTest
@@ -212,7 +218,7 @@ class MarketSimulationTest {
         assertThat(sim.logged(MarketEvent.Adjudged.class))
                 .map(adjudged -> adjudged.verdict().outcome())
                 .containsExactly(ChallengeOutcome.UNDECIDED, lies ? ChallengeOutcome.FALSE : ChallengeOutcome.STANDS);
-        assertThat(sim.profit(CHEAP)).isEqualByComparingTo(lies ? "-20.002" : "0.008");
+        assertThat(sim.profit(CHEAP)).isEqualByComparingTo(lies ? "-20.00216" : "0.00784");
     }
 
     @Test
@@ -242,7 +248,7 @@ class MarketSimulationTest {
         sim.finish();
 
         assertThat(sim.profit(BUYER)).isEqualByComparingTo("-3.04");
-        assertThat(sim.profit(CHEAP)).isEqualByComparingTo("0.032");
+        assertThat(sim.profit(CHEAP)).isEqualByComparingTo("0.03136");
     }
 
     @Test
@@ -391,6 +397,6 @@ class MarketSimulationTest {
         assertThat(world.host(sim.market.id()).incarnation()).isGreaterThan(5);
         assertThat(sim.profit(BUYER)).isEqualByComparingTo(BigDecimal.valueOf(-2L * answers.size(), 2));
         assertThat(sim.total(SimulatedMarket.BENEFICIARY))
-                .isEqualTo(Amount.parseTokens("0.004").share(answers.size(), 1));
+                .isEqualTo(Amount.parseTokens("0.00392").share(answers.size(), 1));
     }
 }

@@ -155,7 +155,10 @@ final class SimulatedMarket {
     }
 
     InferenceProvider serve(int person, String price, MarketModel model, long computeMillis) {
-        NetworkClient client = workshop.machine(person).client();
+        return serve(workshop.machine(person).client(), person, price, model, computeMillis);
+    }
+
+    InferenceProvider serve(NetworkClient client, int person, String price, MarketModel model, long computeMillis) {
         return new InferenceProvider(
                         new MarketClient(client, market.id()),
                         key(person),
