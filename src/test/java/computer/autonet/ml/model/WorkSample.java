@@ -139,8 +139,8 @@ enum WorkSample implements Supplier<Map<String, Double>> {
         var plan = new TrainingPlan(model, 1, STEPS, BATCH, 1_000, SEGMENT_STEPS);
 
         DatasetSize size = DatasetSize.of(model, List.of(shard), validation);
-        ModelTiming timing =
-                cold(design, trainer -> ModelTiming.measure(trainer, plan)).result();
+        ModelTiming timing = run(design, false, trainer -> ModelTiming.measure(trainer, plan))
+                .result();
         var times = new DutyTimes(plan, size, timing);
         var segmentTimes = new DutyTimes(plan.withSteps(SEGMENT_STEPS), size, timing);
 
@@ -172,11 +172,15 @@ enum WorkSample implements Supplier<Map<String, Double>> {
 
     /** Runs a duty on a machine that has opened the model, and has cached none of the sample's examples. */
     private <T> Counted<T> cold(Design design, Function<Trainer, CompletionStage<T>> duty) {
+        return run(design, followsAnotherProject(), duty);
+    }
+
+    private static <T> Counted<T> run(Design design, boolean fullCache, Function<Trainer, CompletionStage<T>> duty) {
         DispatchingTrainer machine = DispatchingTrainer.withLazyPyTorch(1);
         try {
             Trainer trainer = machine.withBlobs(BlobSource.of(design.frozen().values()));
             trainer.warmUp(design.manifest()).toCompletableFuture().join();
-            if (followsAnotherProject()) {
+            if (fullCache) {
                 ModelManifest model = design.manifest();
                 float[] ones = new float[model.parameterCount()];
                 Arrays.fill(ones, 1);
