@@ -51,13 +51,14 @@ public record AgentPurchase(PaidRequest request, MarketClient market, AvoidedPro
             return earlier.get();
         }
         MarketClient.requireNone(MarketRules.oversized(question, market.terms().blobPayloads()));
-        List<Map.Entry<Hash, MarketProvider>> offers = candidates(providers, maxPrice);
+        ProcessId court = market.terms().court();
+        List<Map.Entry<Hash, MarketProvider>> offers =
+                avoided.byReputation(market, court, candidates(providers, maxPrice));
         Amount limit = maxPrice.orElseGet(
                 () -> offers.get(0).getValue().offer().price().share(DEFAULT_PRICE_FACTOR, 1));
         Map<Hash, RefusedException> failures = new LinkedHashMap<>();
         List<RuntimeException> limits = new ArrayList<>();
-        for (Map.Entry<Hash, MarketProvider> row :
-                offers.stream().sorted(avoided.last(market)).toList()) {
+        for (Map.Entry<Hash, MarketProvider> row : avoided.inTurn(market, court, offers)) {
             MarketOffer offer = row.getValue().offer();
             if (!limit.covers(offer.price())) {
                 limits.add(new UserError(
@@ -91,7 +92,7 @@ public record AgentPurchase(PaidRequest request, MarketClient market, AvoidedPro
                         first.remedy() + ", or reach dearer providers with a higher max_price or allowance");
     }
 
-    /** At least one offer of the best round, by price, with convicted providers last. */
+    /** At least one offer of the best round. */
     private List<Map.Entry<Hash, MarketProvider>> candidates(Set<Hash> providers, Optional<Amount> maxPrice) {
         int round = market.servedRound(providers);
         List<Map.Entry<Hash, MarketProvider>> offers = market.offers(providers).stream()
@@ -99,7 +100,6 @@ public record AgentPurchase(PaidRequest request, MarketClient market, AvoidedPro
                         && maxPrice.map(most ->
                                         most.covers(row.getValue().offer().price()))
                                 .orElse(true))
-                .sorted(Comparator.comparing(row -> row.getValue().history().convicted() > 0))
                 .toList();
         if (offers.isEmpty()) {
             throw new UserError(

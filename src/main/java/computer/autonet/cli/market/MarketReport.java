@@ -2,6 +2,8 @@ package computer.autonet.cli.market;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.client.internal.Reputations;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.law.Unit;
@@ -61,6 +63,8 @@ public final class MarketReport {
 
     private static Report offers(MarketClient market, MarketState state) {
         MarketTerms terms = state.terms().orElseThrow();
+        Map<Hash, Reputations.Standing> standings = market.await(new Reputations()
+                .of(market.client(), terms.court(), state.providers().entrySet()));
         return new Report()
                 .with("market", market.id())
                 .with("lua target", ProgramState.text(market.id().hash()))
@@ -76,6 +80,7 @@ public final class MarketReport {
                                         .equals(Optional.of(market.project().owner())))
                 .with("court", terms.court())
                 .with("royalty", Unit.SHARE.write(terms.royalty()))
+                .with("network fee", terms.economy().map(term -> Unit.SHARE.write(term.networkFee())))
                 .with(
                         "beneficiary",
                         terms.chain()
@@ -95,7 +100,11 @@ public final class MarketReport {
                 .with("answer time", Unit.TIME.write(terms.answerMillis()))
                 .with("window", Unit.TIME.write(terms.windowMillis()))
                 .with("blob payloads", terms.blobPayloads())
-                .with("providers", rows(state.providers(), MarketReport::provider))
+                .with(
+                        "providers",
+                        rows(
+                                state.providers(),
+                                (address, provider) -> provider(address, provider, Tables.at(standings, address))))
                 .with(
                         "members",
                         Optional.of(terms.members().stream()
@@ -136,7 +145,7 @@ public final class MarketReport {
                                 .toList());
     }
 
-    private static Report provider(Hash address, MarketProvider provider) {
+    private static Report provider(Hash address, MarketProvider provider, Reputations.Standing standing) {
         ProviderHistory history = provider.history();
         return new Report()
                 .with("provider", address)
@@ -147,7 +156,9 @@ public final class MarketReport {
                 .with("answered", history.answered())
                 .with("declined", history.declined())
                 .with("missed", history.missed())
-                .with("convicted", history.convicted());
+                .with("convicted", history.convicted())
+                .with("record", standing.fees().toString())
+                .with("avoided", standing.convicted());
     }
 
     private static <K, V> List<Report> rows(Map<K, V> table, BiFunction<K, V, Report> row) {

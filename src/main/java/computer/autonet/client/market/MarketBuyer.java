@@ -5,6 +5,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.LruMap;
+import computer.autonet.base.ProcessId;
 import computer.autonet.client.Intent;
 import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
@@ -59,6 +60,7 @@ public final class MarketBuyer implements AutoCloseable {
     private final SigningKey key;
     private final long tab;
     private final Hash account;
+    private final ProcessId court;
     private final boolean blobs;
     private final long timeoutMillis;
     private final long windowMillis;
@@ -91,6 +93,7 @@ public final class MarketBuyer implements AutoCloseable {
         account = open == null ? key.identity().address() : open.buyer();
         MarketTerms terms = market.confirmTerms(now.state());
         proofs = new ProvedOffers(market);
+        court = terms.court();
         blobs = terms.blobPayloads();
         windowMillis = terms.windowMillis();
         timeoutMillis = terms.answerMillis() + MarketClient.PATIENCE_MILLIS;
@@ -228,10 +231,12 @@ public final class MarketBuyer implements AutoCloseable {
                     "raise the budget or the price limit");
         }
         int wanted = round == 0 ? market.bestRound(catalogue, affordable) : round;
-        return affordable.stream()
-                .filter(row -> row.getValue().offer().round() == wanted)
-                .sorted(avoided.last(market))
-                .toList();
+        return avoided.inTurn(
+                market,
+                court,
+                affordable.stream()
+                        .filter(row -> row.getValue().offer().round() == wanted)
+                        .toList());
     }
 
     private void requireFollowing() {

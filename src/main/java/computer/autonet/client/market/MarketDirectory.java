@@ -92,7 +92,8 @@ public final class MarketDirectory {
                     "choose a court created without --models");
         }
         return MarketTerms.ofFunction(
-                function, court, founder, MarketStakes.deterrent(jury, law), ANSWER_MILLIS, WINDOW_MILLIS);
+                        function, court, founder, MarketStakes.deterrent(jury, law), ANSWER_MILLIS, WINDOW_MILLIS)
+                .withEconomyIfEnacted(law);
     }
 
     /** The open markets that a buyer can use instead of creating one with these terms; those with most active providers first. */
@@ -105,12 +106,22 @@ public final class MarketDirectory {
                 .toList();
     }
 
+    /** The number of providers that are active at the court's funded markets, apart from those in {@code except}. */
+    public int busySellers(Set<ProcessId> except) {
+        return (int) funded(except).stream()
+                .flatMap(listed -> listed.state().ranking().stream())
+                .map(Map.Entry::getKey)
+                .distinct()
+                .count();
+    }
+
     /** Anyone can create a market for the same function, with terms that prevent challenges or keep providers away. */
     private static boolean isAcceptable(MarketTerms found, MarketTerms wanted) {
         return found.project().equals(wanted.project())
                 && found.function().equals(wanted.function())
                 && found.members().equals(wanted.members())
                 && found.blobPayloads() == wanted.blobPayloads()
+                && found.economy().equals(wanted.economy())
                 && found.royalty() <= wanted.royalty()
                 && found.minStake().covers(wanted.minStake())
                 && wanted.minStake().share(TOLERANCE, 1).covers(found.minStake())

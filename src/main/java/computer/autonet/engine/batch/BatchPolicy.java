@@ -43,6 +43,10 @@ public record BatchPolicy(
         return new BatchPolicy(limit, maxPrice, market, usualPrice, check, keepGoing, pieceMillis);
     }
 
+    public BatchPolicy withUsualPrice(Amount price) {
+        return new BatchPolicy(budget, maxPrice, market, Optional.of(price), check, keepGoing, pieceMillis);
+    }
+
     /** Whether every provider up to {@code maxPrice} gets rows at once. Otherwise that is only a ceiling. */
     boolean anyPrice() {
         return paysForSpeed() && maxPrice.isPresent();

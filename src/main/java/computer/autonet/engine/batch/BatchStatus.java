@@ -67,13 +67,35 @@ final class BatchStatus implements AutoCloseable {
                 text + left.map(Activity::clause).orElse(""), OptionalDouble.of((double) done / count), left));
     }
 
+    /** Says that a convicted provider is left out, or that it gets rows because there is no other. */
+    void showConvicted(List<ProviderQuote> quotes, long now) {
+        List<ProviderQuote> usable = scheduler.usable(now);
+        for (ProviderQuote quote : quotes) {
+            if (quote.convicted()
+                    && !usable.isEmpty()
+                    && !job.journal().banned().contains(quote.provider())) {
+                String who =
+                        "a court has convicted provider " + quote.provider().brief() + " of a false answer";
+                sayOnce(
+                        usable.contains(quote)
+                                ? "warning: " + who
+                                        + ", and no other is available; raise --check, or choose with --provider"
+                                : "note: " + who + ", so it gets no rows");
+            }
+        }
+    }
+
     private boolean isUndeterred(ProviderQuote quote) {
         return scheduler.openPieces().stream()
                 .anyMatch(piece -> piece.provider().equals(quote.provider())
                         && !quote.maxPiece().covers(piece.reserved()));
     }
 
-    void waitFor(boolean room) {
+    void waitFor(boolean room, int busySellers) {
+        if (busySellers > 0) {
+            sayOnce("no seller has taken this job yet, and " + BusySellers.describe(busySellers)
+                    + "; a worker with --auto makes room within about five minutes");
+        }
         sayOnce(
                 room
                         ? "waiting for a provider with room; an answer holds part of its stake for at least "

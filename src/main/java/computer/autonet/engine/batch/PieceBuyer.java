@@ -151,6 +151,7 @@ public final class PieceBuyer {
         quoting = false;
         quotedMillis = now();
         scheduler.quote(current.providers());
+        status.showConvicted(current.providers(), quotedMillis);
     }
 
     private void dispatch() {
@@ -265,7 +266,7 @@ public final class PieceBuyer {
         if (now() - activeMillis > patience) {
             throw audit.fault().filter(fault -> !busy).orElseGet(() -> refusal(obstacle));
         }
-        status.waitFor(busy);
+        status.waitFor(busy, quotes.busySellers());
     }
 
     private RefusedException refusal(PieceScheduler.Obstacle obstacle) {
@@ -273,14 +274,20 @@ public final class PieceBuyer {
             case NO_PROVIDER ->
                 lastFailure.orElseGet(() -> new RefusedException(
                         "NO_PROVIDER",
-                        "no active provider offers the model on these terms",
-                        "start workers with --auto that accept "
+                        "no active provider offers the model on these terms"
+                                + (quotes.busySellers() > 0
+                                        ? ", and " + BusySellers.describe(quotes.busySellers())
+                                        : ""),
+                        (quotes.busySellers() > 0 ? "retry later, " : "") + "start workers with --auto that accept "
                                 + market.terms().court().brief() + ", or see the offers with market show"));
             case PRICE, BUDGET ->
                 lastFailure.orElseGet(() -> new RefusedException(
                         Code.INSUFFICIENT_FUNDS.name(),
                         "every remaining provider asks more than --max-price",
-                        "raise it"));
+                        scheduler
+                                .lowestPrice(now())
+                                .map(price -> "raise it to " + price)
+                                .orElse("raise it")));
             case SMALL_STAKES, BUSY ->
                 new RefusedException(
                         Code.NO_CAPACITY.name(),

@@ -14,8 +14,16 @@ import java.util.function.Supplier;
 
 /** What a job needs from its market. The methods block, and are thread-safe. */
 public interface PieceMarket {
-    /** The active providers, cheapest first, before the entry at {@code nextSlot}. */
-    record Quotes(List<ProviderQuote> providers, long nextSlot) {}
+    /**
+     * The active providers, cheapest first, before the entry at {@code nextSlot}.
+     *
+     * @param busySellers those that serve other jobs at the same court, while this market has long had no provider; otherwise 0
+     */
+    record Quotes(List<ProviderQuote> providers, long nextSlot, int busySellers) {
+        public Quotes(List<ProviderQuote> providers, long nextSlot) {
+            this(providers, nextSlot, 0);
+        }
+    }
 
     MarketTerms terms();
 

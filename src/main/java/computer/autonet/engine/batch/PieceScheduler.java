@@ -21,7 +21,7 @@ final class PieceScheduler {
 
     private static final long MAX_OPEN_BYTES = 128 << 20;
 
-    /** How long unusually dear providers wait for rivals, in piece times. Else the first to join could take the budget. */
+    /** How long convicted or unusually dear providers wait for rivals, in piece times. Else the first to join could take the budget. */
     private static final int ARRIVAL = 3;
 
     /** A request without an outcome. The price is zero if an earlier run pays for it. */
@@ -335,6 +335,11 @@ final class PieceScheduler {
         return clean.isEmpty() ? withinLimit(reliable) : clean;
     }
 
+    /** The lowest price of a provider that could get rows, whatever the limit. */
+    Optional<Amount> lowestPrice(long now) {
+        return reliable(now).stream().map(ProviderQuote::price).findFirst();
+    }
+
     private List<ProviderQuote> withinLimit(List<ProviderQuote> some) {
         return some.stream()
                 .filter(quote -> policy.accepts(
@@ -348,7 +353,7 @@ final class PieceScheduler {
                         && !pace(quote.provider()).isSuspended(now))
                 .filter(quote -> now >= arrivalMillis
                         || policy.usualPrice()
-                                .map(usual -> policy.accepts(quote.price(), usual))
+                                .map(usual -> !quote.convicted() && policy.accepts(quote.price(), usual))
                                 .orElse(true))
                 .toList();
     }

@@ -4,8 +4,10 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
 import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.internal.Reputations;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.RequestOutcome;
@@ -38,6 +40,8 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
     private final MarketTerms terms;
     private final Law law;
     private final MarketBuyer buyer;
+    private final Reputations reputations = new Reputations();
+    private final BusySellers busySellers;
     private volatile Map<Hash, MarketOffer> offers = Map.of();
 
     /** An empty {@code allowed} admits any provider.  */
@@ -50,6 +54,7 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
         share = policy.challenges() ? policy.share() : 0;
         withdrawable = policy.sellsRounds();
         law = market.await(market.client().law());
+        busySellers = new BusySellers(market, terms.court(), policy);
         buyer = new MarketBuyer(market, key, tab);
     }
 
@@ -70,11 +75,20 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
         offers = active.stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, row -> row.getValue().offer()));
+        Map<Hash, Reputations.Standing> standings =
+                market.await(reputations.of(market.client(), terms.court(), active));
         return new Quotes(
-                active.stream().map(row -> quote(row.getKey(), row.getValue())).toList(), seen.nextSlot());
+                active.stream()
+                        .map(row -> quote(
+                                row.getKey(),
+                                row.getValue(),
+                                Tables.at(standings, row.getKey()).convicted()))
+                        .toList(),
+                seen.nextSlot(),
+                busySellers.count(!active.isEmpty()));
     }
 
-    private ProviderQuote quote(Hash address, MarketProvider provider) {
+    private ProviderQuote quote(Hash address, MarketProvider provider, boolean convicted) {
         Amount half = provider.stake().share(1, 2);
         // A sample below the default would ask for pieces too small to be worth sending.
         Amount maxPiece = share < BatchPolicy.DEFAULT_CHECK
@@ -87,7 +101,7 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
                 provider.room(),
                 half,
                 maxPiece,
-                provider.history().convicted() > 0);
+                convicted);
     }
 
     @Override

@@ -17,11 +17,14 @@ import java.util.TreeMap;
  * Which markets {@code --auto} serves, and at what price (SELL-02).
  *
  * @param court the only one that may slash the seller
- * @param minPrice what the seller keeps for one unit, after the royalty
+ * @param chosenPrice for one unit of any model, after the royalty; if empty, each market's default price (SELL-07)
  */
-public record SellerPolicy(ProcessId court, Amount minPrice) {
-    /** In ATN. At this price the least stake covers five million unsettled units. */
-    public static final String DEFAULT_PRICE = "0.00001";
+public record SellerPolicy(ProcessId court, Optional<Amount> chosenPrice) {
+    /** The lowest default price. At it, the least stake covers five million unsettled units. */
+    public static final Amount BASE_PRICE = Amount.parseTokens("0.00001");
+
+    /** The value of {@code --min-price} that chooses no price. */
+    public static final String AUTO_PRICE = "auto";
 
     /** A fifth of it must be enough to deliver a decline, because a miss is charged. */
     private static final Duration MIN_ANSWER = Duration.ofSeconds(30);
@@ -54,14 +57,19 @@ public record SellerPolicy(ProcessId court, Amount minPrice) {
         return Optional.empty();
     }
 
-    /** The price to offer. */
-    public Amount price(MarketTerms terms) {
-        return minPrice.share(Law.WHOLE, Law.WHOLE - terms.royalty());
+    /** The price for the cheapest models. */
+    public Amount minPrice() {
+        return chosenPrice.orElse(BASE_PRICE);
     }
 
-    /** The market's largest budget, if that is worth starting for. */
+    /** The price to offer at a market with this default price. */
+    public Amount price(MarketTerms terms, Amount defaultPrice) {
+        return chosenPrice.orElse(defaultPrice).share(Law.WHOLE, Law.WHOLE - terms.royalty());
+    }
+
+    /** The market's largest budget, if that is worth starting for. A budget that suits the base price also attracts sellers of dearer models. */
     public Optional<Amount> budget(MarketState market, long nowMillis) {
-        Amount least = price(market.terms().orElseThrow()).share(MIN_UNITS, 1);
+        Amount least = price(market.terms().orElseThrow(), BASE_PRICE).share(MIN_UNITS, 1);
         return openTabs(market, nowMillis).values().stream()
                 .map(MarketTab::available)
                 .filter(available -> available.covers(least))

@@ -3,7 +3,6 @@ package computer.autonet.service.batch;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.engine.batch.BatchPolicy;
-import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.terminal.CliException;
@@ -53,12 +52,9 @@ public record BatchOrder(
 
     /** The one place that decides which kind of market a job uses. Its budget is zero until a tab has funds. */
     BatchPolicy policy(SoldWork work) {
-        Optional<Amount> usual = market.isEmpty() && providers.isEmpty()
-                ? Optional.of(Amount.parseTokens(SellerPolicy.DEFAULT_PRICE))
-                : Optional.empty();
         BatchPolicy.Market kind =
                 work.function().isPresent() ? BatchPolicy.Market.FUNCTION : BatchPolicy.Market.PROJECT;
-        return new BatchPolicy(Amount.ZERO, maxPrice, kind, usual, check, keepGoing, pieceMillis);
+        return new BatchPolicy(Amount.ZERO, maxPrice, kind, Optional.empty(), check, keepGoing, pieceMillis);
     }
 
     long share() {

@@ -3,7 +3,6 @@ package computer.autonet.service.batch;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Kind;
 import computer.autonet.client.market.MarketClient;
-import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.market.MarketProvider;
@@ -21,6 +20,7 @@ import java.util.OptionalInt;
  * @param timing of the rows that have to be bought
  * @param price the providers' mean
  * @param stakeSeconds the waits for settlements
+ * @param busy the sellers that serve other jobs, if none offers this one
  * @param downloadBytes what a provider without the model must fetch first
  */
 record JobEstimate(
@@ -30,6 +30,7 @@ record JobEstimate(
         double share,
         double pieceSeconds,
         double stakeSeconds,
+        int busy,
         long downloadBytes) {
     private static final double UP_BYTES_PER_SECOND = 2.5e6;
     private static final double DOWN_BYTES_PER_SECOND = 12.5e6;
@@ -40,11 +41,22 @@ record JobEstimate(
     /** A node with {@code --auto} has three solvers, and sells once. */
     private static final int EXTRA_SOLVERS = 2;
 
+    JobEstimate(
+            JobTiming timing,
+            int machines,
+            Amount price,
+            double share,
+            double pieceSeconds,
+            double stakeSeconds,
+            long downloadBytes) {
+        this(timing, machines, price, share, pieceSeconds, stakeSeconds, 0, downloadBytes);
+    }
+
     static JobEstimate of(JobMarkets markets, JobTiming timing, OptionalInt machines) {
         BatchOrder order = markets.order();
         Optional<MarketClient> market = markets.existing();
         List<MarketProvider> providers =
-                markets.withinLimit(market.map(markets::providers).orElse(List.of()));
+                market.map(at -> markets.withinLimit(at, markets.providers(at))).orElse(List.of());
         double share = (double) order.share() / Law.WHOLE;
         double piece = order.pieceMillis() / 1e3;
         if (providers.isEmpty()) {
@@ -55,10 +67,11 @@ record JobEstimate(
             return new JobEstimate(
                     timing,
                     machines.orElseGet(() -> workers(markets)),
-                    Amount.parseTokens(SellerPolicy.DEFAULT_PRICE),
+                    markets.defaultPrice(market),
                     share,
                     piece,
                     0,
+                    markets.busySellers(market),
                     download);
         }
         MarketTerms terms = market.orElseThrow().terms();
@@ -108,6 +121,7 @@ record JobEstimate(
         double download = timing.units() == 0 ? 0 : downloadBytes / DOWN_BYTES_PER_SECOND;
         boolean local = localSeconds <= networkSeconds() + download;
         return report.with("machines", machines)
+                .with("busy machines", Optional.of(busy).filter(count -> count > 0))
                 .with("local seconds", (long) Math.ceil(localSeconds))
                 .with("network seconds", (long) Math.ceil(networkSeconds()))
                 .with("download seconds", Math.round(download))

@@ -2,12 +2,15 @@ package computer.autonet.service.batch;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.batch.RowSpool;
+import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Report;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Compares a job with the present offers, which come cheapest first, before it locks anything. */
 record JobFunds(BatchOrder order, RowSpool rows, List<MarketProvider> providers) {
@@ -42,8 +45,40 @@ record JobFunds(BatchOrder order, RowSpool rows, List<MarketProvider> providers)
         }
     }
 
+    /** What may slow the job down or end it early. */
+    List<String> notes(JobMarkets markets, MarketClient market) {
+        return Stream.concat(
+                        warningOfPrice(markets, market).stream(),
+                        noteOnStakes(markets.withinLimit(market, providers)).stream())
+                .toList();
+    }
+
+    /** SELL-07: limits that were chosen for the base price may not suit a larger model's. */
+    private Optional<String> warningOfPrice(JobMarkets markets, MarketClient market) {
+        if (markets.work().function().isEmpty()) {
+            return Optional.empty();
+        }
+        Amount price = markets.defaultPrice(Optional.of(market));
+        if (price.equals(SellerPolicy.BASE_PRICE)
+                || providers.stream().anyMatch(each -> !each.offer().price().covers(price))) {
+            return Optional.empty();
+        }
+        String asked = "warning: the default price for this model is " + price + " ATN for a row or token";
+        if (order.maxPrice().filter(limit -> !limit.covers(price)).isPresent()) {
+            return Optional.of(asked + ", so only a cheaper provider can take the job; raise --max-price");
+        }
+        Amount cost = price.share(rows.units(rows.all()), 1);
+        return order.budget()
+                .filter(budget -> !budget.covers(cost))
+                .map(budget -> asked + ", so the rows cost up to " + cost.briefUp() + " ATN, and --budget is " + budget
+                        + "; the job stops when that is spent, and a new run continues it");
+    }
+
     Optional<String> noteOnStakes(JobMarkets markets) {
-        List<MarketProvider> usable = markets.withinLimit(providers);
+        return markets.existing().flatMap(market -> noteOnStakes(markets.withinLimit(market, providers)));
+    }
+
+    private Optional<String> noteOnStakes(List<MarketProvider> usable) {
         long covered = JobMarkets.coveredUnits(usable);
         long units = rows.units(rows.all());
         return usable.isEmpty() || covered >= units

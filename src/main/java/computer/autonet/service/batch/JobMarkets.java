@@ -1,5 +1,6 @@
 package computer.autonet.service.batch;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** Finds or creates the market of a job (BATCH-08). */
@@ -90,12 +92,38 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work) {
         MarketTerms usual = directory.defaultTerms(sold, founder);
         long scale = Math.max(1, Math.min(MAX_TIME_SCALE, order.pieceMillis() / BatchOrder.DEFAULT_PIECE_MILLIS));
         return MarketTerms.ofFunction(
-                sold,
-                usual.court(),
-                founder,
-                usual.minStake(),
-                scale * usual.answerMillis(),
-                scale * usual.windowMillis());
+                        sold,
+                        usual.court(),
+                        founder,
+                        usual.minStake(),
+                        scale * usual.answerMillis(),
+                        scale * usual.windowMillis())
+                .withEconomyIfEnacted(session.await(session.client().law()));
+    }
+
+    /** What workers ask by default, at this market or else at the one that the job would create. */
+    Amount defaultPrice(Optional<MarketClient> market) {
+        return work.function()
+                .map(local -> DefaultPrice.of(
+                        market.map(MarketClient::terms)
+                                .orElseGet(() -> terms(new MarketDirectory(session.client(), court()))),
+                        local.function()))
+                .orElseGet(() -> DefaultPrice.at(market.orElseThrow()));
+    }
+
+    /** The order's policy at a market. Unless the order chooses its market or providers, it expects workers at the default price. */
+    BatchPolicy policyAt(MarketClient market) {
+        BatchPolicy policy = order.policy(work);
+        return order.market().isEmpty() && order.providers().isEmpty()
+                ? policy.withUsualPrice(defaultPrice(Optional.of(market)))
+                : policy;
+    }
+
+    /** The number of sellers that serve other jobs at the same court. */
+    int busySellers(Optional<MarketClient> market) {
+        ProcessId court = market.map(own -> own.terms().court()).orElseGet(this::court);
+        return new MarketDirectory(session.client(), court)
+                .busySellers(market.map(own -> Set.of(own.id())).orElse(Set.of()));
     }
 
     /** Uploads those of the function's files that the network lacks. The others are not even read. */
@@ -153,8 +181,8 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work) {
     }
 
     /** Those of them that are within the price limit. */
-    List<MarketProvider> withinLimit(List<MarketProvider> providers) {
-        BatchPolicy policy = order.policy(work);
+    List<MarketProvider> withinLimit(MarketClient market, List<MarketProvider> providers) {
+        BatchPolicy policy = policyAt(market);
         return providers.stream()
                 .filter(each -> policy.accepts(
                         each.offer().price(), providers.get(0).offer().price()))

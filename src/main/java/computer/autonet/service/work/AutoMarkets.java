@@ -9,6 +9,7 @@ import computer.autonet.engine.market.ModelPool;
 import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.engine.work.training.RoundAuditor;
 import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.inference.ReferenceSpeed;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.PeriodicTasks;
@@ -30,6 +31,9 @@ import java.util.concurrent.TimeUnit;
 public final class AutoMarkets implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
+    /** Long enough for the JIT compiler to finish the kernels. */
+    private static final Duration TIMING = Duration.ofSeconds(2);
+
     /** A node that does not answer must not hold up a stop. */
     private static final long LEAVE_SECONDS = 10;
 
@@ -45,6 +49,8 @@ public final class AutoMarkets implements AutoCloseable {
     private final SellerPolicy policy;
     private final JuryService service;
     private final Console console;
+    private final NetworkClient client;
+    private final int threads;
     private final AutoSeller seller;
     private final AutoJury jury;
     private final Map<String, String> troubles = new HashMap<>();
@@ -64,7 +70,8 @@ public final class AutoMarkets implements AutoCloseable {
         this.service = service;
         this.console = console;
         MachineStakes stakes = joiner.stakesAt(policy.court());
-        NetworkClient client = stakes.client();
+        this.threads = threads;
+        client = stakes.client();
         var models = new ModelPool(
                 new MarketModelLoader(trainer, threads), Runtime.getRuntime().maxMemory(), requests);
         seller = new AutoSeller(client, stakes, policy, models, requests, console);
@@ -83,12 +90,15 @@ public final class AutoMarkets implements AutoCloseable {
 
     /** Empty without a court (SELL-01). */
     public static Optional<SellerPolicy> policy(Optional<ProcessId> court, String minPrice) {
+        if (minPrice.equals(SellerPolicy.AUTO_PRICE)) {
+            return court.map(id -> new SellerPolicy(id, Optional.empty()));
+        }
         Amount price = Parse.amount(minPrice);
         if (price.isZero() || !Amount.ofTokens(1_000_000).covers(price)) {
             throw new UserError(
                     "AMOUNT_INVALID", "--min-price is " + minPrice, "give more than 0 and at most 1000000 ATN");
         }
-        return court.map(id -> new SellerPolicy(id, price));
+        return court.map(id -> new SellerPolicy(id, Optional.of(price)));
     }
 
     public void start() {
@@ -104,6 +114,16 @@ public final class AutoMarkets implements AutoCloseable {
                 () -> jury.turn(service == JuryService.STANDING || seller.sawJob()),
                 failure -> report("juror", failure));
         PeriodicTasks.repeat(timer, Duration.ZERO, PAUSE, seller::turn, failure -> report("seller", failure));
+        if (service == JuryService.ON_DEMAND) {
+            var unused = CompletableFuture.supplyAsync(() -> ReferenceSpeed.rowsPerSecond(threads, TIMING), requests)
+                    .thenAcceptBoth(
+                            client.law(),
+                            (speed, law) -> HourlyPay.of(speed, policy, law).print(console))
+                    .exceptionally(failure -> {
+                        report("estimate", failure);
+                        return null;
+                    });
+        }
     }
 
     /** Leaves the markets, and a worker also the court, so that stopping costs nothing. */

@@ -24,6 +24,7 @@ import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.protocol.market.ProviderStatus;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.storage.Allowance;
+import computer.autonet.service.batch.DefaultPrice;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -230,12 +231,13 @@ final class AutoSeller implements AutoCloseable {
     /** The model is loaded before anything is staked, so a broken function costs only time. */
     private void join(Listed listed, Amount stake) {
         MarketClient market = listed.market();
-        var listing = new InferenceProvider.Listing(policy.price(listed.terms()), stake, CAPACITY, 0);
         ModelPool.Lease lease = null;
         InferenceProvider provider = null;
         try {
             listed.confirmTerms();
             lease = models.open(market);
+            Amount price = policy.price(listed.terms(), DefaultPrice.at(market));
+            var listing = new InferenceProvider.Listing(price, stake, CAPACITY, 0);
             provider = new InferenceProvider(
                     market, key, listing, lease.models(), executor, line -> print("in", market.id(), line));
             provider.start();

@@ -167,6 +167,6 @@ final class BatchInference {
     }
 
     private static Amount price(int rows) {
-        return Amount.parseTokens(SellerPolicy.DEFAULT_PRICE).share(rows, 1);
+        return SellerPolicy.BASE_PRICE.share(rows, 1);
     }
 }

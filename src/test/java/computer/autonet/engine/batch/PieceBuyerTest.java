@@ -67,6 +67,7 @@ class PieceBuyerTest {
 
     private final Map<Hash, MarketModel> providers = new LinkedHashMap<>(Map.of(FIRST, ECHO));
     private final FakeMarket market = new FakeMarket();
+    private final List<String> said = new ArrayList<>();
     private boolean keepGoing;
     private long share = BatchPolicy.DEFAULT_CHECK;
 
@@ -78,6 +79,8 @@ class PieceBuyerTest {
         long lostRequest;
         boolean lostArrives;
         volatile boolean courtIsDown;
+        Set<Hash> convicted = Set.of();
+        int busySellers;
 
         @Override
         public MarketTerms terms() {
@@ -96,10 +99,11 @@ class PieceBuyerTest {
         public PieceMarket.Quotes quotes() {
             return new PieceMarket.Quotes(
                     providers.keySet().stream()
-                            .map(address ->
-                                    new ProviderQuote(address, Amount.ofTokens(1), 2, AMPLE, AMPLE, AMPLE, false))
+                            .map(address -> new ProviderQuote(
+                                    address, Amount.ofTokens(1), 2, AMPLE, AMPLE, AMPLE, convicted.contains(address)))
                             .toList(),
-                    0);
+                    0,
+                    busySellers);
         }
 
         @Override
@@ -183,7 +187,7 @@ class PieceBuyerTest {
                     keepGoing,
                     10_000);
             new PieceBuyer(
-                            new PieceBuyer.Job(rows, FORMAT, local, journal, policy, () -> 0, line -> {}),
+                            new PieceBuyer.Job(rows, FORMAT, local, journal, policy, () -> 0, said::add),
                             market,
                             new Random(1))
                     .run(() -> {});
@@ -210,6 +214,29 @@ class PieceBuyerTest {
         providers.put(SECOND, ECHO);
         assertThat(buy(numbers(800), AMPLE)).isEqualTo(numbers(800));
         assertThat(market.paid - wasted).isEqualTo(800);
+    }
+
+    @Test
+    void batch02AJobSaysWhetherItUsesAConvictedProvider() throws IOException {
+        market.convicted = Set.of(FIRST);
+        buy(numbers(2), AMPLE);
+        assertThat(said).singleElement().asString().contains("warning: a court has convicted", FIRST.brief());
+
+        Files.delete(folder.resolve("journal"));
+        said.clear();
+        providers.put(FIRST, LIE);
+        providers.put(SECOND, ECHO);
+        assertThat(buy(numbers(20), AMPLE)).isEqualTo(numbers(20));
+        assertThat(said).singleElement().asString().contains(FIRST.brief(), "gets no rows");
+    }
+
+    @Test
+    void batch02AJobWithoutProvidersNamesTheBusySellers() {
+        providers.clear();
+        market.busySellers = 3;
+
+        assertThatThrownBy(() -> buy(numbers(2), AMPLE))
+                .hasMessageContainingAll("NO_PROVIDER", "3 sellers are busy with other jobs", "retry later");
     }
 
     @Test

@@ -192,4 +192,16 @@ class PieceSchedulerTest {
 
         assertThat(job.sellers).map(seller -> seller.rows).containsExactly(1_500 - dearer, dearer, 0L);
     }
+
+    @Test
+    void batch02AConvictedProviderThatJoinsFirstGetsNoRowsAndAllOthersShareThem() {
+        var job = new SimulatedJob(10_000, 4, 1);
+        job.sellers.get(0).convicted = true;
+        job.sellers.subList(1, 4).forEach(seller -> seller.joinMillis = 15_000);
+
+        job.run();
+
+        assertThat(job.sellers.get(0).rows).isZero();
+        assertThat(job.sellers.subList(1, 4)).allMatch(seller -> seller.rows > 2_500);
+    }
 }

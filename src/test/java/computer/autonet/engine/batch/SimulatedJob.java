@@ -31,6 +31,7 @@ final class SimulatedJob implements RowSizes {
         long deathMillis = Long.MAX_VALUE;
         Amount price = PRICE;
         Amount room = Amount.ofTokens(50);
+        boolean convicted;
         long rows;
         long largestPiece;
         private long freeMillis;
@@ -89,8 +90,8 @@ final class SimulatedJob implements RowSizes {
             if (now % 1_000 == 0) {
                 scheduler.quote(sellers.stream()
                         .filter(seller -> seller.joinMillis <= now)
-                        .map(seller ->
-                                new ProviderQuote(seller.address, seller.price, 4, seller.room, budget, budget, false))
+                        .map(seller -> new ProviderQuote(
+                                seller.address, seller.price, 4, seller.room, budget, budget, seller.convicted))
                         .sorted(Comparator.comparing(ProviderQuote::price))
                         .toList());
                 scheduler.forecastMillis(now).ifPresent(left -> forecasts.put(now, left));

@@ -87,7 +87,7 @@ class ConfidentialMarketTest {
                     .hasMessageContaining("not those who can read");
             assertThatThrownBy(other::offers).hasMessageContaining("not those who can read");
         }
-        assertThat(new SellerPolicy(terms.court(), Amount.ofTokens(1))
+        assertThat(new SellerPolicy(terms.court(), Optional.empty())
                         .objection(terms, law)
                         .orElseThrow())
                 .contains("confidential");

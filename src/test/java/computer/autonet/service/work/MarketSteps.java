@@ -1,11 +1,11 @@
 package computer.autonet.service.work;
 
-import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.engine.market.ModelPool;
 import computer.autonet.engine.market.SellerPolicy;
 import java.util.List;
+import java.util.Optional;
 
 /** Lets simulations in other packages step the automatic seller and juror without their threads. */
 public final class MarketSteps {
@@ -23,7 +23,7 @@ public final class MarketSteps {
         var seller = new AutoSeller(
                 client,
                 stakes,
-                new SellerPolicy(court, Amount.parseTokens(SellerPolicy.DEFAULT_PRICE)),
+                new SellerPolicy(court, Optional.empty()),
                 models,
                 client.timer().after(0),
                 console);

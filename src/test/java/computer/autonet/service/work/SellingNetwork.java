@@ -1,15 +1,21 @@
 package computer.autonet.service.work;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.Witness;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.MarketDirectory;
 import computer.autonet.codec.KnownVersions;
+import computer.autonet.codec.LawCodec;
 import computer.autonet.engine.market.ModelPool;
 import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.engine.work.SoftmaxTrainer;
@@ -22,11 +28,14 @@ import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.constitution.ConstitutionCommand;
 import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.market.SoldFunction;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.testkit.VirtualNetwork;
 import java.io.PrintWriter;
@@ -36,6 +45,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -99,7 +109,12 @@ final class SellingNetwork {
                     1L << 30,
                     Runnable::run);
             seller = new AutoSeller(
-                    own, stakes, new SellerPolicy(court, Amount.parseTokens(price)), models, network.clock, console);
+                    own,
+                    stakes,
+                    AutoMarkets.policy(Optional.of(court), price).orElseThrow(),
+                    models,
+                    network.clock,
+                    console);
             jury = new AutoJury(
                     own,
                     court,
@@ -159,23 +174,42 @@ final class SellingNetwork {
 
     /** Workers have an invitation's default grant. */
     SellingNetwork() {
+        this(KnownVersions.latest(), List.of());
+    }
+
+    /** A network of release 0.5, whose guardian is the buyer. */
+    static SellingNetwork atVersion5() {
+        var law = new TreeMap<>(LawCodec.toText(Law.FIRST));
+        law.put("rules-version", "5");
+        return new SellingNetwork(LawCodec.fromText(law), List.of(BUYER.identity()));
+    }
+
+    private SellingNetwork(Law law, List<Identity> guardians) {
         var funds = new TreeMap<>(Map.of(BUYER.identity(), Amount.ofTokens(10_000)));
         NODE.forEach(name -> funds.put(key(name).identity(), Amount.ofTokens(20_000)));
         List.of("solver-11", "solver-12").forEach(name -> funds.put(key(name).identity(), Amount.ofTokens(600)));
         var genesis = new Genesis(
-                "selling",
-                KnownVersions.latest(),
-                10_080,
-                funds,
-                Tables.empty(),
-                key("treasury").identity(),
-                List.of());
+                "selling", law, 10_080, funds, Tables.empty(), key("treasury").identity(), guardians);
         network = new VirtualNetwork(genesis);
         client = network.client();
         court = NetworkCourt.of(genesis).orElseThrow();
     }
 
-    private static SigningKey key(String name) {
+    /** Returns when the version is in force. */
+    void enactVersion6() {
+        NetworkInfo info = network.result(client.network());
+        ProcessId constitution = info.owned(Kind.CONSTITUTION, info.id());
+        var upgrade = new ConstitutionCommand.ProposeAmendment(
+                "Upgrade", "All nodes are ready.", "", new TreeMap<>(Map.of("rules-version", 6L)));
+        network.result(client.submit(BUYER, constitution, upgrade));
+        network.result(client.submit(BUYER, constitution, new ConstitutionCommand.GiveOpinion(1, true, "Yes.")));
+        for (int turn = 0; !RulesFeature.REPUTATION.isEnacted(network.result(client.law())); turn++) {
+            assertThat(turn).isLessThan(100);
+            run(20);
+        }
+    }
+
+    static SigningKey key(String name) {
         return Ed25519Key.ofSeed(Hash.digest(name).toArray());
     }
 
@@ -186,7 +220,11 @@ final class SellingNetwork {
 
     /** @param number 1 or 2 */
     Machine worker(int number, String maxStake, MarketModel model) {
-        return new Machine(List.of("solver-1" + number), SellerPolicy.DEFAULT_PRICE, maxStake, model);
+        return new Machine(List.of("solver-1" + number), SellerPolicy.AUTO_PRICE, maxStake, model);
+    }
+
+    Machine workerAt(int number, String price) {
+        return new Machine(List.of("solver-1" + number), price, "", HONEST);
     }
 
     /** Stores the description of a model with these weights, but not the weights. */

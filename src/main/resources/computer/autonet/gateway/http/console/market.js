@@ -31,6 +31,8 @@ import { cards, duration } from './widgets.js';
  * @property {{ key: string, value: Trial }[]} trials
  */
 
+/** @typedef {{ fees: string, convictions: { court: Id, count: string }[], overflowed: boolean }} Reputation A ProviderRecord of solver.proto. */
+
 /** @typedef {{ request: string, trial: Trial, id?: string, millis?: string, ruling?: number }} Challenge */
 
 /** One page of the state has all providers and tabs. */
@@ -129,14 +131,42 @@ function challengeSection({ challenges, complete }, state) {
     complete ? undefined : el('p', { class: 'soft' }, `Ended trials are from the newest ${COURT_ENTRIES.toLocaleString('en')} entries of the court's log.`));
 }
 
+/** The page is redrawn far more often than a reputation changes. */
+const REPUTATION_MILLIS = 60_000;
+
+/** @type {Map<string, { until: number, record: Reputation | undefined }>} */
+let reputations = new Map();
+
+/**
+ * Reads the records in all markets of this market's providers (MARKET-11).
+ * @param {Market} state
+ */
+async function readReputations({ providers }) {
+  const now = Date.now();
+  reputations = new Map(await Promise.all(providers.map(async ({ key }) => {
+    const earlier = reputations.get(key);
+    const read = earlier && earlier.until > now ? earlier
+      : { until: now + REPUTATION_MILLIS, record: (await get('GetSolver', { owner: hex(key) })).solver?.provided };
+    return /** @type {const} */ ([key, read]);
+  })));
+}
+
+/** @param {Reputation | undefined} record */
+function convictions(record) {
+  const courts = (record?.convictions ?? []).map(({ court, count }) => el('div', { class: 'bad' }, `${count} by `, link(processId(court))));
+  return courts.length ? [...courts, record?.overflowed ? el('div', { class: 'bad' }, 'and by further courts') : undefined] : 'none';
+}
+
 /** @param {Market} state */
 const providerSection = state => section('Providers', state.providers.length ? [
-  records('Providers', ['provider', 'status', '#price in ATN', '#stake', '#model round', '#busy', '#answered', '#declined', '#missed', '#convicted'],
+  records('Providers', ['provider', 'status', '#price in ATN', '#stake', '#model round', '#busy', '#answered', '#declined', '#missed', '#convicted', '#record in ATN', 'convictions in any market'],
     ranked(state).map(({ key, value: { offer, status, stake, pending, history } }) =>
       [person(key), el('span', { class: status === ACTIVE ? 'badge complete' : 'badge waiting' }, STATUS.get(status)),
         amount(offer.price), amount(stake), String(offer.round), `${pending}\u00a0of\u00a0${offer.capacity}`, history.answered, history.declined,
-        ...[history.missed, history.convicted].map(count => el('span', { class: count === '0' ? undefined : 'bad' }, count))])),
-  el('p', { class: 'soft' }, 'A price is for one input, or one token of a language model. Only active providers take requests.'),
+        ...[history.missed, history.convicted].map(count => el('span', { class: count === '0' ? undefined : 'bad' }, count)),
+        amount(reputations.get(key)?.record?.fees ?? '0'), convictions(reputations.get(key)?.record)])),
+  el('p', { class: 'soft' }, 'A price is for one input, or one token of a language model. Only active providers take requests. ',
+    "A record is the sum of the validators' fees on a provider's sales in all markets."),
 ] : el('p', {}, 'Nobody sells answers here now. A provider joins with ', el('code', {}, 'autonet market serve'), '.'));
 
 /**
@@ -154,7 +184,7 @@ export async function market(id) {
   const { state } = await process(id, STATE_ROWS);
   const { terms } = state;
   const [project, court] = [processId(terms.project), processId(terms.court)];
-  const [names, trials] = await Promise.all([summaries(terms.function ? [] : [project]), tried(id, court)]);
+  const [names, trials] = await Promise.all([summaries(terms.function ? [] : [project]), tried(id, court), readReputations(state)]);
   const price = lowestPrice(state);
   const unit = terms.function ? 'per input, token or million gas' : 'per input or token';
   const tabs = state.tabs.filter(({ value }) => !value.closing);

@@ -1,0 +1,41 @@
+package computer.autonet.cli.account;
+
+import computer.autonet.base.Hash;
+import computer.autonet.client.internal.ProviderRecords;
+import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.solver.ProviderRecord;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
+import java.time.Instant;
+import java.util.Optional;
+
+/** An identity's record as a provider in all markets, for {@code account show}. */
+final class ReputationReport {
+    private ReputationReport() {}
+
+    /** Adds nothing for an identity without a record. */
+    static void addTo(Report report, Session session, Hash owner) {
+        if (!RulesFeature.REPUTATION.isEnacted(session.await(session.client().law()))) {
+            return;
+        }
+        ProviderRecord record = session.await(ProviderRecords.read(session.client(), owner));
+        if (record.equals(ProviderRecord.NONE)) {
+            return;
+        }
+        report.with("provider record", record.fees().toString())
+                .with(
+                        "convictions",
+                        record.convictions().stream()
+                                .map(row -> new Report()
+                                        .with("court", row.court())
+                                        .with("count", row.count())
+                                        .with("latest market", row.market())
+                                        .with("request", row.request())
+                                        .with(
+                                                "at",
+                                                Instant.ofEpochMilli(row.atMillis())
+                                                        .toString()))
+                                .toList())
+                .with("convicted at further courts", Optional.of(true).filter(yes -> record.overflowed()));
+    }
+}
