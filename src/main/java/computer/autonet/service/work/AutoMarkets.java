@@ -51,6 +51,7 @@ public final class AutoMarkets implements AutoCloseable {
     private final Console console;
     private final NetworkClient client;
     private final int threads;
+    private final ModelPool models;
     private final AutoSeller seller;
     private final AutoJury jury;
     private final Map<String, String> troubles = new HashMap<>();
@@ -72,7 +73,7 @@ public final class AutoMarkets implements AutoCloseable {
         MachineStakes stakes = joiner.stakesAt(policy.court());
         this.threads = threads;
         client = stakes.client();
-        var models = new ModelPool(
+        models = new ModelPool(
                 new MarketModelLoader(trainer, threads), Runtime.getRuntime().maxMemory(), requests);
         seller = new AutoSeller(client, stakes, policy, models, requests, console);
         joiner.scanRarelyWhile(seller::isBusy);
@@ -99,6 +100,11 @@ public final class AutoMarkets implements AutoCloseable {
                     "AMOUNT_INVALID", "--min-price is " + minPrice, "give more than 0 and at most 1000000 ATN");
         }
         return court.map(id -> new SellerPolicy(id, Optional.of(price)));
+    }
+
+    /** Keeps markets from using the memory of the judges' model. */
+    public void leaveRoomFor(long bytes) {
+        models.leaveRoomFor(bytes);
     }
 
     public void start() {
