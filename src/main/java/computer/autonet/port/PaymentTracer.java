@@ -6,6 +6,7 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.earnings.Cause;
 import computer.autonet.protocol.earnings.PayOrder;
+import computer.autonet.protocol.earnings.Reason;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
@@ -52,6 +53,12 @@ public record PaymentTracer(Genesis genesis, Function<Input.FromProcess, Complet
             return origin.apply(order)
                     .thenApply(entry -> meaning.apply(new PayOrder(genesis, order.source(), entry, order.index()))
                             .map(cause -> new Posting(amount, order.source(), cause)));
+        }
+        if (input instanceof Input.FromProcess order
+                && order.payload() instanceof Payload.Ask ask
+                && ask.command() instanceof AccountCommand.Divide) {
+            return CompletableFuture.completedFuture(
+                    Optional.of(new Posting(amount, order.source(), new Cause(Reason.VALIDATOR_PAY))));
         }
         return CompletableFuture.completedFuture(Optional.empty());
     }

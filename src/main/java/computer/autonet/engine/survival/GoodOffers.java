@@ -30,9 +30,7 @@ final class GoodOffers {
     /** Who is silent until its place is free again must not lose more than it can earn; and who was would be so again. */
     boolean include(Hash agreement, int place, Standing standing) {
         AgreementTerms terms = standing.terms();
-        Amount risk = standing.law()
-                .share(Parameter.SILENCE_CHARGE, terms.bond())
-                .share(standing.law().get(Parameter.AUDIT_SILENCES), 1);
+        Amount risk = standing.silenceFine(terms.bond()).share(standing.law().get(Parameter.AUDIT_SILENCES), 1);
         return !standing.ending()
                 && !had.contains(new Place(agreement, place))
                 && terms.pays(leastPay)

@@ -264,6 +264,18 @@ public sealed interface AccountCommand extends Command {
         }
     }
 
+    /** From the {@code committee} process to its own account: divides all free ATN in proportion to the weights (FEE-05). */
+    record Divide(List<Share> shares) implements AccountCommand {
+        public Divide {
+            shares = List.copyOf(shares);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
     /** From the process that holds a lock: pays from it, at most what is there. */
     record Pay(long lock, List<Payment> payments) implements AccountCommand {
         public Pay {
@@ -335,6 +347,8 @@ public sealed interface AccountCommand extends Command {
         R on(Credit command);
 
         R on(Sweep command);
+
+        R on(Divide command);
 
         R on(Pay command);
 

@@ -165,10 +165,32 @@ record AccountHandler(AccountState state, Context context) implements AccountCom
         if (unfit.isPresent()) {
             return new Decision.Refused<>(unfit.get());
         }
+        Amount price = NetworkFee.creationPrice(context.law());
+        Amount free = state.balance().minus(act.asset().isAtn() ? act.amount().min(state.balance()) : Amount.ZERO);
+        if (!free.covers(price)) {
+            return cannotPayCreation(act, price);
+        }
         acts.event(new AccountEvent.Created(process));
-        return act.amount().isZero()
+        Decision<AccountEvent> created = act.amount().isZero()
                 ? acts.send(process, founding).accept()
                 : lock(acts, process, backing, Optional.of(founding));
+        // ACC-25: the price is sent last, so that it does not change the new process's id.
+        return price.isZero() || created instanceof Decision.Refused
+                ? created
+                : send(acts, NetworkFee.collector(context.genesis()), price, Asset.ATN, Optional.empty())
+                        .accept();
+    }
+
+    private Decision<AccountEvent> cannotPayCreation(Creation act, Amount price) {
+        Amount locked = act.asset().isAtn() ? act.amount() : Amount.ZERO;
+        Amount missing = sum(List.of(locked, price)).orElse(locked).minus(state.balance());
+        return Decision.refuse(
+                Code.INSUFFICIENT_FUNDS,
+                "balance " + state.balance() + " ATN, and this network charges " + price + " ATN for a new process"
+                        + (act.amount().isZero()
+                                ? ""
+                                : ", besides its " + act.asset().describe(act.amount())),
+                "add " + missing + " ATN and retry");
     }
 
     private MandateRules mandates() {
@@ -221,12 +243,18 @@ record AccountHandler(AccountState state, Context context) implements AccountCom
         if (against.isEmpty() && !command.amount().isZero()) {
             against = mandates().againstLock(mandate, command.amount(), command.asset());
         }
+        // ACC-25: otherwise a holder could empty the account with creations that lock nothing.
+        Amount price = NetworkFee.creationPrice(context.law());
+        Amount spent = sum(List.of(command.amount(), price)).orElse(command.amount());
+        if (against.isEmpty() && !price.isZero()) {
+            against = mandates().againstSpending(mandate, spent, Asset.ATN);
+        }
         if (against.isPresent()) {
             return new Decision.Refused<>(against.get());
         }
         Acts<AccountEvent> acts = Acts.in(context);
-        if (!command.amount().isZero()) {
-            acts.event(new AccountEvent.MandateSpent(mandate, command.amount()));
+        if (!spent.isZero()) {
+            acts.event(new AccountEvent.MandateSpent(mandate, spent));
         }
         return create(acts, state.owner().orElseThrow(), command);
     }
@@ -398,6 +426,7 @@ record AccountHandler(AccountState state, Context context) implements AccountCom
                     "let its owner transfer the whole balance of one of them");
         }
         Acts<AccountEvent> acts = actsOf(command.owner()).event(new AccountEvent.Credited(command.amount(), asset));
+        FeeAccount.announce(acts, state, command, context);
         if (command.act().isEmpty()) {
             command.locked()
                     .filter(award -> asset.isAtn())
@@ -489,6 +518,18 @@ record AccountHandler(AccountState state, Context context) implements AccountCom
             send(acts, command.to(), state.balance(), Asset.ATN, Optional.empty());
         }
         state.assets().forEach((asset, amount) -> send(acts, command.to(), amount, asset, Optional.empty()));
+        return acts.accept();
+    }
+
+    /** FEE-05. */
+    @Override
+    public Decision<AccountEvent> on(AccountCommand.Divide command) {
+        if (!fromOwningProcess() || !context.sentByKind(Kind.COMMITTEE)) {
+            return notAuthorised("the committee that owns it");
+        }
+        Acts<AccountEvent> acts = Acts.in(context);
+        FeeAccount.divide(state.balance(), command.shares())
+                .forEach(part -> send(acts, part.owner(), part.amount(), Asset.ATN, Optional.empty()));
         return acts.accept();
     }
 

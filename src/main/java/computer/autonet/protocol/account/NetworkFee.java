@@ -24,6 +24,11 @@ public record NetworkFee(long millionths) {
         return RulesFeature.NETWORK_FEE.isEnacted(law) ? new NetworkFee(law.get(Parameter.NETWORK_FEE)) : NONE;
     }
 
+    /** ACC-25: what an account pays the validators for each process that it creates. */
+    public static Amount creationPrice(Law law) {
+        return RulesFeature.CREATION_PRICE.isEnacted(law) ? law.amount(Parameter.CREATION_PRICE) : Amount.ZERO;
+    }
+
     /** The owner of the account that collects the fees: the {@code committee} process. */
     public static Hash collector(Genesis genesis) {
         return ProcessId.committee(genesis.networkId()).hash();

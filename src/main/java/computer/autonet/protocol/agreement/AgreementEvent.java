@@ -72,7 +72,7 @@ public sealed interface AgreementEvent extends Event {
         }
     }
 
-    /** A keeper has shown what it was asked for, and is paid so much. */
+    /** A keeper has shown what it was asked for, and receives this much after the network fee. */
     record Shown(int place, Amount earned) implements AgreementEvent {
         @Override
         public Standing evolve(Standing state) {

@@ -6,6 +6,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Backing;
+import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.agreement.AgreementState.Keeper;
 import computer.autonet.protocol.agreement.AgreementState.Standing;
@@ -119,11 +120,12 @@ public final class AgreementRules implements Rules<AgreementState, AgreementComm
             state = event.evolve(state);
         }
 
-        private void pay(Identity account, long lock, Identity receiver, Amount amount) {
+        private void pay(Identity account, long lock, Identity receiver, Amount amount, NetworkFee fee) {
             if (!amount.isZero()) {
+                List<Payment> payments = List.of(new Payment(receiver.address(), amount));
                 acts.send(
                         context.accountOf(account.address()),
-                        new AccountCommand.Pay(lock, List.of(new Payment(receiver.address(), amount))));
+                        new AccountCommand.Pay(lock, fee.withhold(payments, context.genesis())));
             }
         }
 
@@ -148,14 +150,15 @@ public final class AgreementRules implements Rules<AgreementState, AgreementComm
 
         /** AGREE-07. */
         private void silent() {
+            boolean outage = state.looksLikeOutage();
             for (Map.Entry<Integer, Keeper> entry : state.keepers().entrySet()) {
                 Keeper keeper = entry.getValue();
                 if (keeper.shown()) {
                     continue;
                 }
-                Amount charge = state.law().share(Parameter.SILENCE_CHARGE, keeper.bond());
+                Amount charge = outage ? Amount.ZERO : state.silenceFine(keeper.bond());
                 record(new AgreementEvent.Charged(entry.getKey(), charge));
-                pay(keeper.identity(), keeper.lock(), context.genesis().treasury(), charge);
+                pay(keeper.identity(), keeper.lock(), context.genesis().treasury(), charge, NetworkFee.NONE);
                 if (keeper.silences() + 1 >= state.law().get(Parameter.AUDIT_SILENCES)) {
                     free(entry.getKey());
                 }
@@ -373,8 +376,9 @@ public final class AgreementRules implements Rules<AgreementState, AgreementComm
             }
             Progress progress = progress();
             Amount earned = now.earned(keeper);
-            progress.record(new AgreementEvent.Shown(command.place(), earned));
-            progress.pay(now.payer(), now.lock(), keeper.identity(), earned);
+            NetworkFee fee = NetworkFee.of(now.law());
+            progress.record(new AgreementEvent.Shown(command.place(), fee.net(earned)));
+            progress.pay(now.payer(), now.lock(), keeper.identity(), earned, fee);
             if (progress.state.keepers().values().stream().allMatch(Keeper::shown)) {
                 progress.nextPeriod();
             }

@@ -5,6 +5,9 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.committee.Beacon;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.law.SilenceFine;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -100,6 +103,24 @@ public record AgreementState(Optional<Standing> standing) {
         Amount earned(Keeper keeper) {
             long kept = Math.min(terms.periodMillis(), Math.max(0, endMillis - keeper.sinceMillis()));
             return terms.price().share(kept, terms.periodMillis());
+        }
+
+        /** AGREE-07: what a missed audit costs a keeper with this bond. */
+        public Amount silenceFine(Amount bond) {
+            return RulesFeature.PROPORTIONAL_FINES.isEnacted(law)
+                    ? SilenceFine.of(law, bond, terms.price())
+                    : law.share(Parameter.SILENCE_CHARGE, bond);
+        }
+
+        /** STAKE-11: whether several providers were audited, and none has answered. */
+        boolean looksLikeOutage() {
+            return RulesFeature.OUTAGE_RELIEF.isEnacted(law)
+                    && keepers.values().stream().noneMatch(Keeper::shown)
+                    && keepers.values().stream()
+                                    .map(Keeper::identity)
+                                    .distinct()
+                                    .count()
+                            > 1;
         }
 
         /** AGREE-04: from then on no beacon is of use, since the answers have to be there before the next period is over. */

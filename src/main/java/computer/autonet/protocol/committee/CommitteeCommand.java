@@ -211,6 +211,14 @@ public sealed interface CommitteeCommand extends Command {
         }
     }
 
+    /** From the committee's own account: it holds fees that no payout has covered (FEE-03). */
+    record AnnounceFees() implements CommitteeCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
     /** An answer to each command. */
     interface Visitor<R> {
         R on(Enrol command);
@@ -234,5 +242,7 @@ public sealed interface CommitteeCommand extends Command {
         R on(Sign command);
 
         R on(MarkTime command);
+
+        R on(AnnounceFees command);
     }
 }

@@ -126,7 +126,8 @@ public sealed interface CommitteeEvent extends Event {
                     later = Tables.without(later, row.getKey());
                 }
             }
-            return new CommitteeState(next.members(), beacon, later, Optional.empty(), state.certification());
+            return new CommitteeState(
+                    next.members(), beacon, later, Optional.empty(), state.certification(), state.pay());
         }
     }
 
@@ -202,6 +203,38 @@ public sealed interface CommitteeEvent extends Event {
         @Override
         public CommitteeState evolve(CommitteeState state) {
             return state.with(state.certification().complete());
+        }
+    }
+
+    /** The validators that approved the agreed proposal get their points. */
+    record ApprovalsCounted() implements CommitteeEvent {
+        @Override
+        public CommitteeState evolve(CommitteeState state) {
+            return state.withPay(period -> period.approvedBy(state.approvingStakes()));
+        }
+    }
+
+    /** The committee's account holds fees. */
+    record FeesAnnounced() implements CommitteeEvent {
+        @Override
+        public CommitteeState evolve(CommitteeState state) {
+            return state.withPay(PayPeriod::withFees);
+        }
+    }
+
+    /** A new pay period begins. If the last had fees, the same entry orders their payout. */
+    record PeriodEnded(long atMillis) implements CommitteeEvent {
+        @Override
+        public CommitteeState evolve(CommitteeState state) {
+            return state.withPay(period -> period.next(atMillis));
+        }
+    }
+
+    /** The account has made a payout, which came to this much for each checkpoint. */
+    record PaidOut(Amount checkpointPay) implements CommitteeEvent {
+        @Override
+        public CommitteeState evolve(CommitteeState state) {
+            return state.withPay(period -> period.priced(checkpointPay));
         }
     }
 

@@ -6,6 +6,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.committee.CommitteeState.Member;
@@ -16,6 +17,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
+import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Origin;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
@@ -62,6 +64,17 @@ public final class CommitteeRules implements Rules<CommitteeState, CommitteeComm
     public Decision.Accepted<CommitteeEvent> onDeadline(CommitteeState state, Context context) {
         var progress = new CommitteeTransition(state, context);
         progress.deadlines();
+        return progress.accepted();
+    }
+
+    /** COMM-12. */
+    @Override
+    public Decision.Accepted<CommitteeEvent> onDone(
+            CommitteeState state, Command ours, List<Event> events, Context context) {
+        var progress = new CommitteeTransition(state, context);
+        if (ours instanceof AccountCommand.Divide payout) {
+            progress.record(new CommitteeEvent.PaidOut(PayPeriod.checkpointPay(payout, events)));
+        }
         return progress.accepted();
     }
 
@@ -310,6 +323,18 @@ public final class CommitteeRules implements Rules<CommitteeState, CommitteeComm
         @Override
         public Decision<CommitteeEvent> on(CommitteeCommand.MarkTime command) {
             return new CertificateActs(state, context).markTime();
+        }
+
+        /** FEE-03. */
+        @Override
+        public Decision<CommitteeEvent> on(CommitteeCommand.AnnounceFees command) {
+            if (!context.sentBy(context.accountOf(context.self().hash()))) {
+                return Decision.refuse(
+                        Code.NOT_AUTHORISED, context.origin() + " does not collect the fees", "nothing is left to do");
+            }
+            var progress = new CommitteeTransition(state, context);
+            progress.record(new CommitteeEvent.FeesAnnounced());
+            return progress.accepted();
         }
     }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Who makes the network's beacons, and who waits for one.
@@ -23,16 +24,28 @@ import java.util.TreeMap;
  * @param waiting one request of each process
  * @param collection while outputs for the next beacon come in
  * @param certification of all logs
+ * @param pay present from the first fee or checkpoint under rules that pay validators
  */
 public record CommitteeState(
         SortedMap<Identity, Member> members,
         Beacon beacon,
         SortedMap<ProcessId, Waiting> waiting,
         Optional<Collection> collection,
-        Certification certification) {
+        Certification certification,
+        Optional<PayPeriod> pay) {
     public CommitteeState {
         members = Tables.copyOf(members);
         waiting = Tables.copyOf(waiting);
+    }
+
+    /** A committee that has not begun to count its validators' pay. */
+    public CommitteeState(
+            SortedMap<Identity, Member> members,
+            Beacon beacon,
+            SortedMap<ProcessId, Waiting> waiting,
+            Optional<Collection> collection,
+            Certification certification) {
+        this(members, beacon, waiting, collection, certification, Optional.empty());
     }
 
     /**
@@ -176,22 +189,57 @@ public record CommitteeState(
     }
 
     CommitteeState with(Identity identity, Member member) {
-        return new CommitteeState(Tables.with(members, identity, member), beacon, waiting, collection, certification);
+        return new CommitteeState(
+                Tables.with(members, identity, member), beacon, waiting, collection, certification, pay);
     }
 
     CommitteeState without(Identity member) {
-        return new CommitteeState(Tables.without(members, member), beacon, waiting, collection, certification);
+        return new CommitteeState(Tables.without(members, member), beacon, waiting, collection, certification, pay);
     }
 
     CommitteeState with(ProcessId process, Waiting request) {
-        return new CommitteeState(members, beacon, Tables.with(waiting, process, request), collection, certification);
+        return new CommitteeState(
+                members, beacon, Tables.with(waiting, process, request), collection, certification, pay);
     }
 
     CommitteeState with(Collection open) {
-        return new CommitteeState(members, beacon, waiting, Optional.of(open), certification);
+        return new CommitteeState(members, beacon, waiting, Optional.of(open), certification, pay);
     }
 
     CommitteeState with(Certification certificates) {
-        return new CommitteeState(members, beacon, waiting, collection, certificates);
+        return new CommitteeState(members, beacon, waiting, collection, certificates, pay);
+    }
+
+    CommitteeState withPay(UnaryOperator<PayPeriod> change) {
+        return new CommitteeState(
+                members, beacon, waiting, collection, certification, Optional.of(change.apply(payPeriod())));
+    }
+
+    PayPeriod payPeriod() {
+        return pay.orElse(PayPeriod.FIRST);
+    }
+
+    /** Whether a validator has joined or returned, and is not active yet. */
+    boolean hasNewcomers() {
+        return members.values().stream().anyMatch(member -> member.present() && member.fromEpoch() > epoch());
+    }
+
+    /** COMM-12: an active validator's part of what one checkpoint earned at the last payout. */
+    Amount checkpointPay(Identity validator) {
+        return payPeriod()
+                .checkpointPay()
+                .share(stake(List.of(validator)), stake(electorate()).max(BigInteger.ONE));
+    }
+
+    /** The stakes of the active validators that approve the open proposal. */
+    SortedMap<Identity, Amount> approvingStakes() {
+        var stakes = new TreeMap<Identity, Amount>();
+        certification.open().orElseThrow().opinions().forEach((who, opinion) -> {
+            Member member = members.get(who);
+            if (opinion.broken().isEmpty() && member != null && member.countsIn(epoch())) {
+                stakes.put(who, member.stake());
+            }
+        });
+        return stakes;
     }
 }

@@ -12,6 +12,7 @@ import computer.autonet.protocol.process.Acts;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,6 +128,10 @@ final class CommitteeTransition {
                 && open.get().agreed()
                 && isEnough(open.get().signatures().keySet())) {
             record(new CommitteeEvent.Certified(open.get().certificate().batch()));
+            // COMM-13: markets need no beacons, so a newcomer could otherwise wait unpaid for ever.
+            if (RulesFeature.NETWORK_FEE.isEnacted(context.law()) && state.hasNewcomers()) {
+                open();
+            }
         }
     }
 
@@ -140,15 +145,34 @@ final class CommitteeTransition {
         // CERT-07
         CertificateActs.wrongly(proposal).stream()
                 .filter(who -> state.members().containsKey(who))
-                .forEach(this::charge);
+                .forEach(who -> charge(who, shareOfStake(who)));
+        if (RulesFeature.NETWORK_FEE.isEnacted(context.law())) {
+            record(new CommitteeEvent.ApprovalsCounted());
+            payIfDue();
+        }
+    }
+
+    /** FEE-05: a period without fees ends too, so that the table of points holds only recent validators. */
+    private void payIfDue() {
+        PayPeriod period = state.payPeriod();
+        long interval = context.genesis().scaledMillis(context.law().get(Parameter.PAYOUT_INTERVAL));
+        if (context.timestampMillis() - period.sinceMillis() >= interval
+                && !period.points().isEmpty()) {
+            if (period.funded()) {
+                acts.ask(context.accountOf(context.self().hash()), period.payout());
+            }
+            record(new CommitteeEvent.PeriodEnded(context.timestampMillis()));
+        }
     }
 
     /** COMM-08, COMM-09. */
     private void collected() {
         CommitteeState.Collection open = state.collection().orElseThrow();
         List<Identity> silent = state.awaited();
-        if (!open.late()) {
-            silent.forEach(this::charge);
+        // COMM-12: if most validators are silent at once, the likely cause is an outage.
+        boolean outage = RulesFeature.OUTAGE_RELIEF.isEnacted(context.law()) && !enough(open);
+        if (!open.late() && !outage) {
+            silent.forEach(who -> charge(who, beaconFine(who)));
         }
         if (enough(open)) {
             close(silent);
@@ -164,9 +188,20 @@ final class CommitteeTransition {
         return patient ? came * Law.WHOLE >= state.electorate().size() * law.get(Parameter.BEACON_QUORUM) : came > 0;
     }
 
-    private void charge(Identity who) {
+    private Amount shareOfStake(Identity who) {
+        return context.law()
+                .share(Parameter.SILENCE_CHARGE, Tables.at(state.members(), who).stake());
+    }
+
+    /** COMM-08, COMM-12: a higher fine would exceed the income of a validator that sleeps at night on a quiet network. */
+    private Amount beaconFine(Identity who) {
+        return RulesFeature.PROPORTIONAL_FINES.isEnacted(context.law())
+                ? shareOfStake(who).min(state.checkpointPay(who))
+                : shareOfStake(who);
+    }
+
+    private void charge(Identity who, Amount amount) {
         Member member = Tables.at(state.members(), who);
-        Amount amount = context.law().share(Parameter.SILENCE_CHARGE, member.stake());
         if (!amount.isZero()) {
             record(new CommitteeEvent.Charged(who, amount));
             var fine = new Payment(context.genesis().treasury().address(), amount);

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param evidence the task or trial that decided it
  */
 public record Cause(Reason reason, int round, Optional<ProcessId> evidence) {
-    Cause(Reason reason) {
+    public Cause(Reason reason) {
         this(reason, 0, Optional.empty());
     }
 }

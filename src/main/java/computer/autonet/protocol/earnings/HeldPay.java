@@ -3,7 +3,6 @@ package computer.autonet.protocol.earnings;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.market.MarketRequest;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTerms;
@@ -17,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Pay for finished work that awaits checks or the end of a challenge window. It can still be lost.
+ * Pay for finished work that awaits checks or the end of a challenge window. It can still be lost. The network fee is already deducted.
  *
  * @param round of a project; 0 in a market
  * @param dueMillis when the window closes; 0 if checks or a trial decide the time
@@ -40,7 +39,10 @@ public record HeldPay(Reason reason, int round, Amount amount, long dueMillis) {
                     .filter(member -> member.identity().equals(who)
                             && !round.liability().dissenters().contains(member))
                     .forEach(member -> held.add(new HeldPay(
-                            ProjectCauses.payOf(member.role()), round.round(), total(earnings, member), due)));
+                            ProjectCauses.payOf(member.role()),
+                            round.round(),
+                            project.escrow().fee().net(total(earnings, member)),
+                            due)));
         }
         return held;
     }
@@ -68,7 +70,7 @@ public record HeldPay(Reason reason, int round, Amount amount, long dueMillis) {
         }
         MarketTerms terms = market.terms().orElseThrow();
         Amount total = answers.stream()
-                .map(answer -> answer.cost().minus(answer.cost().share(terms.royalty(), Law.WHOLE)))
+                .map(answer -> terms.networkFee().net(terms.lessRoyalty(answer.cost())))
                 .reduce(Amount.ZERO, Amount::plus);
         long due = answers.get(answers.size() - 1).dueMillis() + market.outageMillis() + terms.windowMillis();
         return List.of(new HeldPay(Reason.MARKET_PAY, 0, total, due));

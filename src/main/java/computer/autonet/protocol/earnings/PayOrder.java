@@ -4,6 +4,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.agreement.AgreementEvent;
 import computer.autonet.protocol.agreement.AgreementRules;
@@ -68,7 +69,9 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
                 .orElseThrow();
         Hash payee = payments().get(position).owner();
         Kind kind = holder.kind();
-        if (kind == Kind.PROJECT) {
+        if (isCollector(payee)) {
+            return Optional.empty();
+        } else if (kind == Kind.PROJECT) {
             return new ProjectCauses(this).earning(position);
         } else if (kind == MarketRules.KIND) {
             return marketEarning(position, payee);
@@ -135,8 +138,10 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
     /** COURT-05: a court orders the fees first, and then one payment for each losing seat. */
     private boolean isForfeit() {
         long later = orders().filter(order -> order.index > index).count();
-        return events(CourtEvent.Settled.class)
-                .anyMatch(settled -> later < settled.losers().size());
+        return later
+                < events(CourtEvent.Settled.class)
+                        .mapToInt(settled -> settled.losers().size())
+                        .sum();
     }
 
     private boolean isReportBond() {
@@ -165,6 +170,10 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
 
     boolean isTreasury(Hash owner) {
         return genesis.treasury().address().equals(owner);
+    }
+
+    boolean isCollector(Hash owner) {
+        return NetworkFee.collector(genesis).equals(owner);
     }
 
     private <E extends Event> Stream<E> events(Class<E> type) {

@@ -1,7 +1,11 @@
 package computer.autonet.protocol.earnings;
 
+import computer.autonet.base.Amount;
+import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.MemberKey;
@@ -26,6 +30,10 @@ final class ProjectCauses {
     }
 
     Optional<Cause> earning(int position) {
+        // PROJ-37: the fees are the first order of their entry.
+        if (order.index() == 0 && event(0, ProjectEvent.JurorsPaid.class).isPresent()) {
+            return Optional.of(new Cause(Reason.JUROR_PAY));
+        }
         Payment payment = order.payments().get(position);
         List<Paid> own = paid().stream()
                 .filter(paid -> paid.earning().member().identity().address().equals(payment.owner()))
@@ -37,8 +45,9 @@ final class ProjectCauses {
                         other.payments().stream().limit(other.index() == order.index() ? position : Long.MAX_VALUE))
                 .filter(payment::equals)
                 .count();
+        NetworkFee fee = withheld();
         Optional<Cause> exact = own.stream()
-                .filter(paid -> paid.earning().amount().equals(payment.amount()))
+                .filter(paid -> fee.net(paid.earning().amount()).equals(payment.amount()))
                 .skip(earlier)
                 .map(Paid::cause)
                 .findFirst();
@@ -51,6 +60,19 @@ final class ProjectCauses {
                 : penalty()
                         .filter(penalty -> !order.isTreasury(payment.owner()))
                         .map(penalty -> new Cause(Reason.BOUNTY, penalty.round(), penalty.evidence()));
+    }
+
+    /** FEE-02: events name the pay before the fee. The order's last payment is what was withheld, which gives the rate. */
+    private NetworkFee withheld() {
+        Payment last = order.payments().get(order.payments().size() - 1);
+        if (last.amount().isZero() || !(order.isCollector(last.owner()) || order.isTreasury(last.owner()))) {
+            return NetworkFee.NONE;
+        }
+        Amount total = order.payments().stream().map(Payment::amount).reduce(Amount.ZERO, Amount::plus);
+        long rate = Math.round(
+                Law.WHOLE * last.amount().units().doubleValue() / total.units().doubleValue());
+        // A larger part for the treasury belongs to a fine.
+        return rate <= Parameter.NETWORK_FEE.most() ? new NetworkFee(rate) : NetworkFee.NONE;
     }
 
     private List<Paid> paid() {

@@ -12,6 +12,7 @@ public enum Reason {
     HOSTING_PAY(false, "Hosting"),
     JUROR_PAY(false, "Juror"),
     PROBLEM_PAY(false, "Problem solved"),
+    VALIDATOR_PAY(false, "Validator"),
 
     MISSED_DEADLINE(true, "Missed a deadline, or sent work that nobody could read"),
     FORGED_TRAINING(true, "A replay of the training gave a different result"),

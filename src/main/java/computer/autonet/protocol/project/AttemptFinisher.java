@@ -9,7 +9,6 @@ import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.coordinator.CoordinatorCommand;
-import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.rewards.Payout;
@@ -63,7 +62,7 @@ final class AttemptFinisher {
             Optional<Identity> appellant) {
         Proposal proposal = running.proposal();
         dismiss(running, Optional.empty(), silent);
-        chargeSilent(proposal.law(), silent, compensated);
+        chargeSilent(running, silent, compensated);
         penalties.slash(proposal.law(), wrong, appellant);
         List<Earning> earnings = new ArrayList<>();
         Amount price = RoundPolicies.pay(progress.state().terms()).compensation(reason, proposal.law());
@@ -82,7 +81,7 @@ final class AttemptFinisher {
         TaskResult result = averaging.result();
         List<MemberKey> silent = MemberKey.together(result.silent(), published.silent());
         dismiss(averaging.task(), Optional.of(result), silent);
-        chargeSilent(proposal.law(), silent, List.of());
+        chargeSilent(averaging.task(), silent, List.of());
         SettlementPolicy settlement = RoundPolicies.settlement(progress.state().terms());
         List<MemberKey> wrong = MemberKey.together(result.wrong(), settlement.slashedAtPublication(published));
         penalties.slash(proposal.law(), wrong, result.appellant());
@@ -140,10 +139,12 @@ final class AttemptFinisher {
     }
 
     /** QUORUM-02: late members are not charged, and may already have returned. */
-    private void chargeSilent(Law law, List<MemberKey> silent, List<Identity> compensated) {
+    private void chargeSilent(Stage.Running attempt, List<MemberKey> silent, List<Identity> compensated) {
         var absent = new ArrayList<>(silent);
         absent.removeAll(progress.state().scalingOrInitial().late());
-        penalties.chargeSilence(law, absent, compensated);
+        var fined = new ArrayList<>(absent);
+        fined.removeAll(MissedWork.excused(progress.state().terms(), attempt, silent));
+        penalties.chargeSilence(attempt.proposal().law(), fined, compensated);
         RoundPolicies.quorum(progress.state().terms()).ifPresent(quorum -> absent.forEach(progress::markAway));
     }
 
@@ -166,7 +167,9 @@ final class AttemptFinisher {
         List<Payment> payments = earnings.stream()
                 .map(e -> new Payment(e.member().identity().address(), e.amount()))
                 .toList();
-        progress.send(progress.escrow(), new AccountCommand.Pay(lock, payments));
+        progress.send(
+                progress.escrow(),
+                new AccountCommand.Pay(lock, progress.state().escrow().fee().withhold(payments, context.genesis())));
     }
 
     static Amount total(List<Earning> earnings) {

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param untilMillis from then on the stake may be gone: its owner can have it back
  * @param leaving takes no more work
  * @param away takes no new work until it says that it is back (PROJ-20)
- * @param earned paid to it so far
+ * @param earned paid to it so far, after the network fee
  * @param charged taken from its stake so far
  * @param unconfirmed how many of its slashes its account has not confirmed (PROJ-31)
  */

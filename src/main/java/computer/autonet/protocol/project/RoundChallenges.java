@@ -165,7 +165,7 @@ public final class RoundChallenges {
         var penalties = new StakePenalties(progress);
         if (outcome == ChallengeOutcome.UNAVAILABLE) {
             if (!mayBeLostData()) {
-                penalties.chargeSilence(context.law(), convicted, List.of());
+                penalties.chargeWithholding(context.law(), convicted);
             }
             return false;
         }

@@ -77,14 +77,20 @@ final class StakePenalties {
     /** CHECK-10: pays earnings from a forger's stake, and returns what the stake does not cover. */
     List<Earning> payFromStake(MemberKey forger, List<Earning> earnings) {
         Amount left = Tables.at(progress.state().roster(), forger).stake().min(AttemptFinisher.total(earnings));
-        fine(forger, left, earnings);
+        Amount taken = left;
+        List<Earning> paid = new ArrayList<>();
         List<Earning> unpaid = new ArrayList<>();
         for (Earning earning : earnings) {
+            Amount part = earning.amount().min(left);
+            // FEE-02: no fine goes to validators, so the treasury gets what is withheld here.
+            paid.add(new Earning(
+                    earning.member(), progress.state().escrow().fee().net(part)));
             if (!left.covers(earning.amount())) {
                 unpaid.add(new Earning(earning.member(), earning.amount().minus(left)));
             }
-            left = left.minus(earning.amount().min(left));
+            left = left.minus(part);
         }
+        fine(forger, taken, paid);
         return unpaid;
     }
 
@@ -129,8 +135,16 @@ final class StakePenalties {
         for (MemberKey member : silent) {
             charge(
                             member,
-                            stake -> law.share(Parameter.SILENCE_CHARGE, stake),
+                            stake -> MissedWork.fine(progress.state().terms(), member.role(), stake, law),
                             member.role() == Role.PROPOSER ? compensated : List.of())
+                    .ifPresent(pay -> progress.send(account(member), pay));
+        }
+    }
+
+    /** CHAL-05: withheld evidence can hide a forgery, so its fine does not shrink with the price of the work. */
+    void chargeWithholding(Law law, List<MemberKey> members) {
+        for (MemberKey member : members) {
+            charge(member, stake -> law.share(Parameter.SILENCE_CHARGE, stake), List.of())
                     .ifPresent(pay -> progress.send(account(member), pay));
         }
     }

@@ -19,6 +19,7 @@ import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.keys.Keys;
 import computer.autonet.port.training.ProjectName;
 import computer.autonet.protocol.account.AccountEvent;
+import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Code;
@@ -238,7 +239,8 @@ public final class ProjectWork implements AutoCloseable {
                     keep(watch(
                             committee,
                             seen.nextSlot(),
-                            entry -> entry.draft().events().forEach(event -> count(committee, event))));
+                            entry ->
+                                    entry.draft().events().forEach(event -> count(committee, NetworkFee.NONE, event))));
                 })
                 .exceptionally(unanswered -> {
                     later(this::followCommittee);
@@ -374,7 +376,7 @@ public final class ProjectWork implements AutoCloseable {
         if (founded.stage() instanceof Stage.Paused already) {
             pause(project, already.reason());
         }
-        follow(project, nextSlot);
+        follow(project, founded.escrow().fee(), nextSlot);
         if (participants.stream().anyMatch(member -> member.role() == Role.COORDINATOR)
                 && !followsCommittee.getAndSet(true)) {
             followCommittee();
@@ -436,8 +438,8 @@ public final class ProjectWork implements AutoCloseable {
         return !closed && underWay.containsKey(project);
     }
 
-    private void follow(ProcessId project, long nextSlot) {
-        ResumingWatch watch = watch(project, nextSlot, entry -> follow(project, entry));
+    private void follow(ProcessId project, NetworkFee fee, long nextSlot) {
+        ResumingWatch watch = watch(project, nextSlot, entry -> follow(project, fee, entry));
         boolean needed;
         synchronized (this) {
             // Its first entries may have said already that it is complete.
@@ -448,7 +450,7 @@ public final class ProjectWork implements AutoCloseable {
         }
     }
 
-    private void follow(ProcessId project, SealedEntry entry) {
+    private void follow(ProcessId project, NetworkFee fee, SealedEntry entry) {
         for (Event event : entry.draft().events()) {
             if (event instanceof ProjectEvent.AttemptEnded attempt) {
                 listener.ended(project, attempt.summary());
@@ -464,7 +466,7 @@ public final class ProjectWork implements AutoCloseable {
             } else if (event instanceof ProjectEvent.Gathering && paused.remove(project)) {
                 listener.resumed(project);
             }
-            count(project, event);
+            count(project, fee, event);
         }
     }
 
@@ -479,7 +481,7 @@ public final class ProjectWork implements AutoCloseable {
         listener.stopped(project, RefusalWording.plain(why));
     }
 
-    private void count(ProcessId holder, Event event) {
+    private void count(ProcessId holder, NetworkFee fee, Event event) {
         if (event instanceof ProjectEvent.Joined joined) {
             count(holder, new MemberKey(joined.role(), joined.identity()), Flow.STAKED, joined.stake());
         } else if (event instanceof ProjectEvent.Charged charged) {
@@ -487,16 +489,16 @@ public final class ProjectWork implements AutoCloseable {
         } else if (event instanceof CommitteeEvent.Charged charged) {
             count(holder, new MemberKey(Role.COORDINATOR, charged.member()), Flow.CHARGED, charged.amount());
         } else if (event instanceof ProjectEvent.AttemptEnded attempt) {
-            count(holder, attempt.earnings());
+            count(holder, fee, attempt.earnings());
         } else if (event instanceof ProjectEvent.RoundSettled settled) {
-            count(holder, settled.earnings());
+            count(holder, fee, settled.earnings());
         }
     }
 
     /** One sum for each member, which may have both trained and checked in a round. */
-    private void count(ProcessId holder, List<Earning> earnings) {
+    private void count(ProcessId holder, NetworkFee fee, List<Earning> earnings) {
         Map<MemberKey, Amount> sums = new LinkedHashMap<>();
-        earnings.forEach(earning -> sums.merge(earning.member(), earning.amount(), Amount::plus));
+        earnings.forEach(earning -> sums.merge(earning.member(), fee.net(earning.amount()), Amount::plus));
         sums.forEach((member, amount) -> count(holder, member, Flow.EARNED, amount));
     }
 

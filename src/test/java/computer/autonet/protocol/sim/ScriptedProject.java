@@ -15,6 +15,7 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyProof;
 import computer.autonet.protocol.account.KeyUse;
+import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.law.Law;
@@ -99,6 +100,17 @@ final class ScriptedProject {
                 solverCount,
                 coordinatorCount,
                 all -> World.withRealLockTimes(seed, all, FUNDS, LAW.with(Parameter.RULES_VERSION, 4)),
+                new TreeMap<>());
+    }
+
+    /** The same under any law, with undivided lock times. */
+    static ScriptedProject under(Law law, long seed, ProjectTerms terms, int solverCount, int coordinatorCount) {
+        return new ScriptedProject(
+                seed,
+                terms,
+                solverCount,
+                coordinatorCount,
+                all -> World.withRealLockTimes(seed, all, FUNDS, law),
                 new TreeMap<>());
     }
 
@@ -256,11 +268,16 @@ final class ScriptedProject {
         return this;
     }
 
-    private Amount total(Hash holder) {
+    /** The free and locked ATN of an identity or a process. */
+    Amount total(Hash holder) {
         return world.read(world.owned(Kind.ACCOUNT, holder), AccountState.class)
-                .orElseThrow()
-                .totals()
-                .getOrDefault(Asset.ATN, Amount.ZERO);
+                .map(AccountState::total)
+                .orElse(Amount.ZERO);
+    }
+
+    /** In ATN: the fees that the validator has received, and those that await its payout. */
+    double fees() {
+        return gain(validator) + tokens(total(NetworkFee.collector(world.genesis)));
     }
 
     /** In ATN, including locked money. */

@@ -1,0 +1,31 @@
+package computer.autonet.protocol.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.protocol.constitution.ConstitutionCommand;
+import computer.autonet.protocol.constitution.ConstitutionState;
+import computer.autonet.protocol.law.Parameter;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Changes the law of a {@link World} whose only guardian is known. */
+final class Enactment {
+    private Enactment() {}
+
+    /** Proposes and adopts the change, and waits until it is in force. */
+    static void of(World world, Party guardian, Parameter parameter, long value) {
+        var changes = new TreeMap<>(Map.of(parameter.label(), value));
+        guardian.act(world.constitution(), new ConstitutionCommand.ProposeAmendment("Change", "b", "", changes));
+        var amendments = world.read(world.constitution(), ConstitutionState.class)
+                .orElseThrow()
+                .amendments();
+        guardian.act(world.constitution(), new ConstitutionCommand.GiveOpinion(amendments.lastKey(), true, ""));
+        long notice = world.genesis.law().get(Parameter.ENACTMENT_NOTICE) + 1_000;
+        long until = world.nowMillis() + notice;
+        world.after(notice, () -> {});
+        while (world.step(until)) {
+            // Each step checks that the money adds up.
+        }
+        assertThat(world.laws().at(world.nowMillis()).get(parameter)).isEqualTo(value);
+    }
+}
