@@ -107,6 +107,49 @@ async function amendment() {
   await see(page, 'Amendment 1: adopted');
 }
 
+/** The second argument is a proposal that judges have ruled against. */
+async function judges() {
+  const page = await enter(links[0], /ListProjects/);
+  await page.goto(page.url().replace('waiting', `process/${links[1]}`));
+  await see(page, 'which is not final');
+  await see(page, 'It pays for <img src=x> spying');
+  await see(page, '<b>privacy</b>.\\u202e');
+  await page.getByLabel('Your question').fill('What do they film?');
+  await press(page, 'Ask');
+  await see(page, 'film only the door. (comment 1)');
+  await see(page, 'Its author says safety. (fact 1)');
+  await see(page, 'Source: comment 1');
+  assert.equal(await page.getByText('9 ATN').count(), 0);
+  assert.equal(await page.locator('main :is(img, script, b)').count(), 0);
+  await look(page, 'reasons');
+
+  await follow(page, /^trial:/);
+  await press(page, 'Appeal to the jurors');
+  await see(page, 'You pay up to 1 ATN');
+  await sign(page);
+  await press(page, "Rule 'yes'");
+  await signButton(page).waitFor();
+  assert.equal(await page.getByText('lose your bond').count(), 0);
+  await sign(page);
+  await press(page, 'Reveal your vote');
+  await sign(page);
+  await see(page, 'yes, by the named jurors');
+  await look(page, 'overruled');
+
+  // A node's console reads the transcripts in the browser.
+  const shown = await page.evaluate(async () => {
+    const id = location.hash.split('/').at(-1);
+    const [{ process }, { publicTrial }] = await Promise.all([import('./api.js'), import('./reasons.js')]);
+    const [part] = await publicTrial(id, (await process(id)).state);
+    return { text: part.textContent, markup: part.querySelectorAll('img, b').length };
+  });
+  assert.equal(shown.markup, 0);
+  for (const text of ['<img src=x> spying', '<b>privacy</b>', 'has no reason', 'rulingyes']) assert.ok(shown.text.includes(text), shown.text);
+
+  await page.goBack();
+  await see(page, 'on appeal, jurors found it consistent');
+}
+
 async function guide() {
   const [alice, bob] = await Promise.all(links.map(link => enter(link)));
   await see(alice, 'Approve or decline');
@@ -165,7 +208,7 @@ async function guide() {
 }
 
 try {
-  await { poll, amendment, guide }[scene]();
+  await { poll, amendment, judges, guide }[scene]();
 } catch (failure) {
   problems.push(failure.stack, ...await Promise.all(opened.map(page => page.locator('body').innerText())));
 }

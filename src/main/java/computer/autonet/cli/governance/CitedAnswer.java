@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * passes the {@link SourceCheck}.
  *
  * @param dropped the number of other sentences
- * @param unread the number of comments that did not fit the model's context
+ * @param unread the number of comments and amendments that did not fit the model's context
  */
 record CitedAnswer(String question, List<Sentence> sentences, int dropped, int unread) {
     static final int MAX_QUESTION = 500;
@@ -63,7 +63,7 @@ record CitedAnswer(String question, List<Sentence> sentences, int dropped, int u
         }
     }
 
-    /** If the sources do not fit the model's context, it gets only the comments that best match the question. */
+    /** If the sources do not fit the model's context, it gets only the comments and amendments that best match the question. */
     static CitedAnswer of(Writer writer, ProposalSources all, String question) {
         for (ProposalSources given = all; ; given = given.halved(question)) {
             try {
@@ -72,16 +72,15 @@ record CitedAnswer(String question, List<Sentence> sentences, int dropped, int u
                         question,
                         reply,
                         given,
-                        all.comments().size() - given.comments().size());
+                        all.optional().size() - given.optional().size());
             } catch (JudgeException e) {
                 if (e.reason() != JudgeException.Reason.CONTEXT_EXCEEDED) {
                     throw e;
                 }
-                if (given.comments().isEmpty()) {
+                if (given.optional().isEmpty()) {
                     throw new JudgeException(
                             e.reason(),
-                            "the proposal and the constitution are too long for the model, even without comments ("
-                                    + e.problem() + ")",
+                            "the proposal is too long for the model, even without comments (" + e.problem() + ")",
                             "use an endpoint with a larger context");
                 }
             }
@@ -159,7 +158,7 @@ record CitedAnswer(String question, List<Sentence> sentences, int dropped, int u
         return report.with("question", question)
                 .with("note", note())
                 .with("sentences left out", dropped)
-                .with("comments not read", unread)
+                .with("sources not read", unread)
                 .with(
                         "answer",
                         sentences.stream()
@@ -190,7 +189,7 @@ record CitedAnswer(String question, List<Sentence> sentences, int dropped, int u
                         : "The model found no answer in the proposal, its discussion or the constitution.";
         return unread == 0
                 ? outcome
-                : outcome + " The discussion is too long for the model, so it skipped the "
-                        + Report.count(unread, "comment") + " that matched the question least.";
+                : outcome + " The discussion and the amendments are too long for the model, so it skipped " + unread
+                        + " of their texts, which matched the question least.";
     }
 }

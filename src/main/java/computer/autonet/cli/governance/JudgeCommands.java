@@ -4,7 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.JudgeNote;
+import computer.autonet.cli.governance.JudgeReasons.Vote;
 import computer.autonet.client.ModelReview;
 import computer.autonet.client.ModelReviews;
 import computer.autonet.client.ProjectReviews;
@@ -17,6 +17,7 @@ import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtRules;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.Docket;
+import computer.autonet.protocol.court.SingleModelCourt;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.trial.CourtTerms;
@@ -29,6 +30,7 @@ import computer.autonet.protocol.trial.TrialState.Stage;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.KeystoreOptions;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.Report;
@@ -139,9 +141,19 @@ public final class JudgeCommands implements Runnable {
         return 0;
     }
 
+    /** A court refuses a claim only after its fees are locked, and the command would report success. */
+    static void requireHearable(CourtTerms terms, CourtCommand.Claim claim) {
+        SingleModelCourt.unfitClaim(terms, claim).ifPresent(refusal -> {
+            throw CliException.users(refusal.code().name(), refusal.detail(), refusal.remedy());
+        });
+    }
+
     /** Locks the fees of the first panel. */
     public static Report file(Session session, SigningKey key, ProcessId court, Backed asked) {
         CourtTerms terms = CourtCommands.founded(session, court).terms();
+        if (asked instanceof CourtCommand.Claim claim) {
+            requireHearable(terms, claim);
+        }
         Amount fees = terms.fee().share(terms.seats(), 1);
         return Reports.applied(session.submit(
                         key, CourtCommand.lock(court, CourtCommand.Claim.PURPOSE, fees, session.nowMillis(), asked)))
@@ -233,10 +245,15 @@ public final class JudgeCommands implements Runnable {
             name = "show",
             mixinStandardHelpOptions = true,
             description = {
-                "Show a trial's question, each judge's language model, and the outcome.",
-                "The blob listed with each vote holds the exact prompt and response: see blob get."
+                "Show a trial's question, each judge's language model and reason, and the outcome.",
+                "The blob listed with each vote holds the exact prompt and response: see blob get.",
+                "With --replay, the exit status is 1 if a vote is false or could not be checked."
             },
-            footer = {"Example: autonet judge show trial:1234abcd", "         autonet judge show --amendment 2"})
+            footer = {
+                "Example: autonet judge show trial:1234abcd",
+                "         autonet judge show trial:1234abcd --replay",
+                "         autonet judge show --amendment 2"
+            })
     int show(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
@@ -246,56 +263,88 @@ public final class JudgeCommands implements Runnable {
                             description = "Show the latest trial of this amendment.")
                     @Nullable
                     Long amendment,
+            @Option(
+                            names = "--replay",
+                            description =
+                                    "Recompute each replayable vote from the trial's evidence on this machine, and compare.")
+                    boolean replay,
+            @Option(
+                            names = "--model",
+                            paramLabel = "NAME",
+                            description = "For --replay: the judges' model, as a Hugging Face name or a folder"
+                                    + " (default: download the one that their transcripts name).")
+                    @Nullable
+                    String model,
+            @Mixin KeystoreOptions keystore,
+            @Option(
+                            names = "--open-as",
+                            paramLabel = "NAME",
+                            description = "Read a private trial with the key of this party or juror.")
+                    @Nullable
+                    String reader,
             @Parameters(arity = "0..1", paramLabel = "ID", description = "The trial.") @Nullable String trial) {
         if ((amendment == null) == (trial == null)) {
             throw new ParameterException(spec.commandLine(), "give a trial, or --amendment");
         }
+        if (model != null && !replay) {
+            throw new ParameterException(spec.commandLine(), "--model is for --replay");
+        }
+        Optional<SigningKey> key = Optional.ofNullable(reader).map(name -> keystore.signer(equipment.keyFiles(), name));
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = amendment != null
                     ? trialOf(session, amendment)
                     : session.process(TrialRules.KIND, String.valueOf(trial));
             TrialState.Opened state = JuryCommands.read(session, id);
-            List<Report> votes = new ArrayList<>();
-            for (int round = 0; round < state.panels().size(); round++) {
-                for (JurySeat seat : state.panels().get(round).seats()) {
-                    votes.add(new Report()
-                            .with("round", round + 1)
-                            .with("judge", seat.juror())
-                            .with("model", seat.model().isEmpty() ? "a person" : seat.model())
-                            .with("vote", JuryCommands.vote(state, seat))
-                            .with("prompt", seat.reasoning().map(Reasoning::prompt))
-                            .with("blob", seat.reasoning().map(Reasoning::transcript))
-                            .with("note", note(session, state, seat)));
-                }
+            if (replay && state.matter().confidential() && key.isEmpty()) {
+                throw CliException.users(
+                        "KEY_MISSING",
+                        "the evidence of " + id.brief() + " is private",
+                        "name the key of a party or juror with --open-as");
             }
-            var report = new Report()
-                    .with("trial", id)
-                    .with("question", state.matter().question());
-            ModelReview.of(state.matter())
-                    .ifPresentOrElse(
-                            review -> ModelReviewReport.describe(
-                                    report, session, new ModelReviews.Tried(id, state, review)),
-                            () -> report.with("text", state.matter().text()));
-            output.print(
-                    report.with("judges", CourtCommands.judges(state.matter().terms()))
-                            .with("stage", JuryCommands.stage(state))
-                            .with("ruling", ruling(state))
-                            .with("votes", votes));
+            var reasons = new JudgeReasons(session, key);
+            List<Vote> votes = reasons.of(id, state);
+            Report report = JudgeReasons.add(describe(session, id, state, votes), votes);
+            var request = new VoteReplayer.Request(reasons, id, state, votes, Optional.ofNullable(model));
+            boolean passed = !replay || VoteReplayer.load().replay(request, report, output::progress);
+            output.print(report);
+            return passed ? 0 : 1;
         }
-        return 0;
     }
 
-    /** Why a judge abstained or refused a review. The notes of a private trial are encrypted. */
-    private static Optional<String> note(Session session, TrialState.Opened state, JurySeat seat) {
-        boolean refused = state.matter().recomputed() && seat.choice() == ModelReview.REFUSED;
-        if (state.matter().confidential() || (seat.choice() != 0 && !refused)) {
-            return Optional.empty();
+    private static Report describe(Session session, ProcessId id, TrialState.Opened state, List<Vote> revealed) {
+        List<Report> votes = new ArrayList<>();
+        for (int round = 0; round < state.panels().size(); round++) {
+            for (JurySeat seat : state.panels().get(round).seats()) {
+                votes.add(new Report()
+                        .with("round", round + 1)
+                        .with("judge", seat.juror())
+                        .with("model", seat.model().isEmpty() ? "a person" : seat.model())
+                        .with("vote", JuryCommands.vote(state, seat))
+                        .with("prompt", seat.reasoning().map(Reasoning::prompt))
+                        .with("blob", seat.reasoning().map(Reasoning::transcript))
+                        .with("note", note(state, seat, revealed)));
+            }
         }
-        return seat.reasoning()
-                .flatMap(reasoning -> session.await(session.client()
-                        .getBlob(reasoning.transcript(), JudgeNote.MAX_BYTES)
-                        .thenApply(JudgeNote::decode)
-                        .exceptionally(unreadable -> Optional.empty())));
+        var report =
+                new Report().with("trial", id).with("question", state.matter().question());
+        ModelReview.of(state.matter())
+                .ifPresentOrElse(
+                        review ->
+                                ModelReviewReport.describe(report, session, new ModelReviews.Tried(id, state, review)),
+                        () -> report.with("text", state.matter().text()));
+        return report.with("judges", CourtCommands.judges(state.matter().terms()))
+                .with("stage", JuryCommands.stage(state))
+                .with("ruling", ruling(state))
+                .with("votes", votes);
+    }
+
+    /** Why a judge abstained or refused a review without asking its model. */
+    private static Optional<String> note(TrialState.Opened state, JurySeat seat, List<Vote> revealed) {
+        boolean refused = state.matter().recomputed() && seat.choice() == ModelReview.REFUSED;
+        return revealed.stream()
+                .filter(vote -> vote.seat().equals(seat) && (seat.choice() == 0 || refused))
+                .flatMap(vote -> vote.note().stream())
+                .findFirst();
     }
 
     private static ProcessId trialOf(Session session, long number) {

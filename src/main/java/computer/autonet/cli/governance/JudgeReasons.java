@@ -1,19 +1,14 @@
 package computer.autonet.cli.governance;
 
 import computer.autonet.base.BlobId;
-import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.Freshness;
 import computer.autonet.client.JudgeNote;
 import computer.autonet.client.Readers;
 import computer.autonet.client.SealedContent;
-import computer.autonet.protocol.charter.Charter;
-import computer.autonet.protocol.charter.Procedure;
+import computer.autonet.port.llm.JudgeTranscript;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.Docket;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.proposal.ProposalReview;
-import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.Reasoning;
 import computer.autonet.protocol.trial.TrialState;
@@ -35,9 +30,6 @@ import java.util.stream.Stream;
  * @param reader the key that decrypts the transcripts of a private trial
  */
 public record JudgeReasons(Session session, Optional<SigningKey> reader) {
-    private static final long MAX_TRANSCRIPT_BYTES = 4 << 20;
-    private static final int MAX_REASON = 1_000;
-
     /** A judge can name a blob that nobody has, which must not hold up a command or a page. */
     private static final long FETCH_MILLIS = 5_000;
 
@@ -47,17 +39,18 @@ public record JudgeReasons(Session session, Optional<SigningKey> reader) {
      * @param round from 1
      * @param transcript empty if it cannot be fetched or decrypted
      */
-    record Vote(
+    public record Vote(
             ProcessId trial, int round, JurySeat seat, String ruling, Optional<byte[]> transcript, boolean encrypted) {
-        Identity judge() {
-            return seat.juror();
+        /** What a judge writes if it votes without asking its model. */
+        Optional<String> note() {
+            return transcript
+                    .filter(content -> content.length <= JudgeNote.MAX_BYTES)
+                    .flatMap(JudgeNote::decode);
         }
 
         Optional<String> reason() {
-            return transcript
-                    .flatMap(content -> JudgeNote.decode(content).or(() -> Optional.<String>empty()))
-                    .filter(text -> !text.isBlank())
-                    .map(text -> text.length() > MAX_REASON ? text.substring(0, MAX_REASON) + "..." : text);
+            return note().or(() -> transcript.flatMap(JudgeTranscript::parse).map(JudgeTranscript::reason))
+                    .filter(text -> !text.isBlank());
         }
 
         /** Why there is no reason to show. */
@@ -75,7 +68,7 @@ public record JudgeReasons(Session session, Optional<SigningKey> reader) {
             return new Report()
                     .with("trial", trial)
                     .with("round", round)
-                    .with("judge", judge())
+                    .with("judge", seat.juror())
                     .with("vote", ruling)
                     .with("reason", reason)
                     .with("note", reason.isPresent() ? Optional.empty() : Optional.of(absence()));
@@ -119,25 +112,6 @@ public record JudgeReasons(Session session, Optional<SigningKey> reader) {
         return votes;
     }
 
-    /** The votes of the judges who review or decide a proposal, also while their ruling can be appealed. */
-    List<Vote> ofProposal(ProcessId proposal, ProposalState.Put put) {
-        Charter charter = put.motion().charter();
-        Optional<ProcessId> court =
-                charter.procedure() instanceof Procedure.Jury jury ? Optional.of(jury.court()) : charter.judges();
-        // The court may be busy, and a display need not wait for its next checkpoint.
-        Session recent = session.at(Freshness.RECENT);
-        return put.motion()
-                .review()
-                .map(ProposalReview::trial)
-                .or(() -> court.stream()
-                        .flatMap(id -> recentDockets(recent, id))
-                        .filter(docket -> docket.proposal().equals(Optional.of(proposal)))
-                        .map(Docket::trial)
-                        .reduce((earlier, later) -> later))
-                .flatMap(id -> recent.created(id, TrialState.Opened.class).map(trial -> of(id, trial)))
-                .orElse(List.of());
-    }
-
     /** The trials that a court has not archived (COURT-10), oldest first. Nothing at a court of people. */
     static Stream<Docket> recentDockets(Session session, ProcessId court) {
         return session.created(court, CourtState.Founded.class).stream()
@@ -150,7 +124,9 @@ public record JudgeReasons(Session session, Optional<SigningKey> reader) {
                 .timer()
                 .within(
                         FETCH_MILLIS,
-                        session.client().getBlob(blob, MAX_TRANSCRIPT_BYTES).toCompletableFuture())
+                        session.client()
+                                .getBlob(blob, JudgeTranscript.MAX_BYTES)
+                                .toCompletableFuture())
                 .thenApply(Optional::of)
                 .exceptionally(unavailable -> Optional.empty());
     }

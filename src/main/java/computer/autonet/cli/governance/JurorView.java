@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 /** A trial as a juror or a party sees it in the console. */
 public final class JurorView implements PersonalView {
     private static final String REVEAL = "reveal";
+    private static final String APPEAL = "appeal";
     private static final String STATE = "state";
     private static final String PROPOSE = "Propose this statement";
 
@@ -57,6 +58,7 @@ public final class JurorView implements PersonalView {
                         JuryCommands.describe(id, trial), new JudgeReasons(session, Optional.of(key)).of(id, trial))
                 .with("title", title(trial.matter()))
                 .with("project", trial.matter().report().map(ReportedProject::project))
+                .with("appealed", Appeals.decidedByJurors(trial))
                 .with("exhibits", exhibits())
                 .with(
                         "standing",
@@ -145,6 +147,9 @@ public final class JurorView implements PersonalView {
             labels.put("0", label(0));
         }
         dueReveal().ifPresent(vote -> labels.put(REVEAL, "Reveal your vote"));
+        if (trial.stage() == Stage.RULED) {
+            labels.put(APPEAL, trial.matter().namedJury().isPresent() ? "Appeal to the jurors" : "Appeal");
+        }
         return labels;
     }
 
@@ -198,6 +203,9 @@ public final class JurorView implements PersonalView {
         if (!choices().containsKey(action)) {
             throw PersonalView.unavailable();
         }
+        if (action.equals(APPEAL)) {
+            return appeal(subject);
+        }
         if (action.equals(REVEAL)) {
             TrialCommand.Reveal vote = dueReveal().orElseThrow();
             return new SigningRequest(
@@ -214,10 +222,7 @@ public final class JurorView implements PersonalView {
                         "You cannot change the vote. It stays secret until all jurors have voted, or until "
                                 + Instant.ofEpochMilli(trial.dueMillis()) + ".",
                         "Then autonet console reveals it, if it is still running. Otherwise start it again and reveal the vote, or it does not count."));
-        if (trial.matter()
-                .report()
-                .filter(report -> report.isLast(trial.panel()))
-                .isEmpty()) {
+        if (!trial.matter().isNamedPanel(trial.panel())) {
             facts.add("You can lose your bond of "
                     + trial.matter().terms().bond().briefUp() + " ATN if you are outvoted or do not reveal.");
         }
@@ -228,6 +233,21 @@ public final class JurorView implements PersonalView {
                 facts,
                 () -> session.submit(key, id, JuryDuty.commit(key, id, trial, choice)),
                 later -> new JurorView(later, key, id).revealIfDue(choice));
+    }
+
+    private SigningRequest appeal(String subject) {
+        String panel = trial.matter().namedJury().isPresent()
+                ? "It goes to " + Report.count(Appeals.seats(trial), "named juror") + ", whose ruling is final."
+                : "It goes to a new panel of " + Appeals.seats(trial) + ".";
+        return new SigningRequest(
+                "Appeal",
+                subject,
+                "",
+                List.of(
+                        "The ruling so far is '" + JuryCommands.ruling(trial, trial.ruling()) + "'.",
+                        panel,
+                        "You pay up to " + Appeals.fees(trial).briefUp() + " ATN in fees, whatever the outcome."),
+                () -> Appeals.file(session, key, trial));
     }
 
     /** False while the vote must stay secret. */

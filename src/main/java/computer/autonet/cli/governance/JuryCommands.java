@@ -143,6 +143,7 @@ public final class JuryCommands implements Runnable {
             Amount fees = state.terms().fee().share(state.terms().seats(), 1);
             var claim = new CourtCommand.Claim(
                     question == null ? "Is the work accepted?" : question, text, List.of(), possible, disputed);
+            JudgeCommands.requireHearable(state.terms(), confidential ? claim.inPrivate() : claim);
             claim = claim.withImages(ExhibitFiles.storeImages(session, key, state.terms(), images));
             if (confidential) {
                 PrivateTrial.register(session, key);
@@ -407,7 +408,7 @@ public final class JuryCommands implements Runnable {
             mixinStandardHelpOptions = true,
             description = {
                 "Appeal a ruling of N jurors by paying for a new panel of 2N+1. At most three appeals are allowed.",
-                "A dismissed report goes to the named jurors."
+                "A dismissed report, and any ruling of a single model, goes to the named jurors."
             },
             footer = "Example: autonet jury appeal trial:1234abcd --as alice")
     int appeal(
@@ -420,19 +421,7 @@ public final class JuryCommands implements Runnable {
                 throw CliException.users(
                         "WRONG_PHASE", stage(state), "appeal after a ruling and before it becomes final");
             }
-            var terms = state.matter().terms();
-            int jurors = state.matter().appealSeats(state.round() + 1);
-            Amount fees = terms.fee().share(jurors, 1);
-            return Reports.applied(session.submit(
-                            key,
-                            CourtCommand.lock(
-                                    state.matter().court(),
-                                    CourtCommand.Claim.PURPOSE,
-                                    fees,
-                                    session.nowMillis(),
-                                    new CourtCommand.Contest(state.matter().number()))))
-                    .with("locked", fees)
-                    .with("jurors", jurors);
+            return Appeals.file(session, key, state);
         });
     }
 }

@@ -58,7 +58,7 @@ public final class MemberView implements PersonalView {
 
     @Override
     public Report view() {
-        return JudgeReasons.add(ProposalReport.of(id, put), new JudgeReasons(session).ofProposal(id, put))
+        return ProposalReport.of(id, put, ProposalTrial.find(session, id, motion))
                 .with("organisation name", organisation.name())
                 .with("facts", (Object) List.copyOf(ProposalFacts.of(motion).values()))
                 .with("standing", standing())

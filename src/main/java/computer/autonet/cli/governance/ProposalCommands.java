@@ -218,9 +218,8 @@ public final class ProposalCommands implements Runnable {
     public static Report describe(Session session, String proposal) {
         ProcessId id = session.process(ProposalRules.KIND, proposal);
         ProposalState.Put put = read(session, id);
-        return JudgeReasons.add(
-                new MemberIds(session).withVoters(ProposalReport.of(id, put), id),
-                new JudgeReasons(session).ofProposal(id, put));
+        return new MemberIds(session)
+                .withVoters(ProposalReport.of(id, put, ProposalTrial.find(session, id, put.motion())), id);
     }
 
     @Command(

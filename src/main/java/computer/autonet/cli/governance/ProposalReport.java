@@ -34,7 +34,7 @@ import java.util.Optional;
 final class ProposalReport {
     private ProposalReport() {}
 
-    static Report of(ProcessId id, ProposalState.Put put) {
+    static Report of(ProcessId id, ProposalState.Put put, Optional<ProposalTrial> trial) {
         Motion motion = put.motion();
         Asset asset = DaoCommands.asset(motion.charter());
         Report report = new Report()
@@ -47,7 +47,7 @@ final class ProposalReport {
                 .with("digest", VoteDigests.of(motion))
                 .with("stage", stage(put))
                 .with("project", put instanceof ProposalState.Closed closed ? closed.created() : Optional.empty())
-                .with("review", motion.review().map(ProposalReport::finding))
+                .with("review", ProposalTrial.finding(motion, trial))
                 .with("review trial", motion.review().map(ProposalReview::trial));
         count(put)
                 .ifPresent(count -> report.with("leads", leads(motion, count))
@@ -77,28 +77,21 @@ final class ProposalReport {
                         .with(
                                 "text",
                                 remark.hidden().isEmpty() ? remark.text() : "(hidden: " + remark.hidden() + ")")));
-        return report.with("remarks", remarks);
+        report.with("remarks", remarks);
+        return trial.map(found -> found.addTo(report)).orElse(report);
     }
 
     /** The stage, the judges' finding and the tally, as sentences. */
-    static List<String> progress(ProposalState.Put put) {
+    static List<String> progress(ProposalState.Put put, Optional<ProposalTrial> trial) {
         Motion motion = put.motion();
         Asset asset = DaoCommands.asset(motion.charter());
         List<String> sentences = new ArrayList<>(List.of("Its current stage: " + stage(put) + "."));
-        motion.review().ifPresent(review -> sentences.add("Its review: " + finding(review) + "."));
+        ProposalTrial.finding(motion, trial).ifPresent(finding -> sentences.add("Its review: " + finding + "."));
         count(put)
                 .ifPresent(count -> sentences.add("The votes so far: " + DaoCommands.weight(asset, count.support())
                         + " for and " + DaoCommands.weight(asset, count.against()) + " against, of "
                         + DaoCommands.weight(asset, motion.roll().weight()) + "."));
         return sentences;
-    }
-
-    private static String finding(ProposalReview review) {
-        return switch (review.finding()) {
-            case CONSISTENT -> "judges found it consistent with the constitution";
-            case VIOLATES -> "judges found that it violates the constitution";
-            case UNDECIDED -> "too few judges, or no clear verdict; the decision is left to the members";
-        };
     }
 
     private static String side(Remark remark) {

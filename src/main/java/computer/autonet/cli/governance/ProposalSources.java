@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,17 +19,17 @@ import java.util.stream.Stream;
 /**
  * The texts from which the assistant answers questions about a proposal.
  *
- * @param background the proposal's facts and state, the judges' reasons and the constitution
- * @param comments without hidden ones, oldest first
+ * @param background the proposal's facts and state, the judges' reasons and the principles
+ * @param optional the adopted amendments and the visible comments, of which some are left out if they do not fit
  */
-record ProposalSources(String title, List<Source> background, List<Source> comments) {
+record ProposalSources(String title, List<Source> background, List<Source> optional) {
     /** The kinds of source. A citation is the first letter of the kind and a number, such as C3. */
     enum Kind {
         FACT,
-        COMMENT,
         JUDGE,
         PRINCIPLE,
-        AMENDMENT
+        AMENDMENT,
+        COMMENT
     }
 
     record Source(Kind kind, long number, String text) {
@@ -46,20 +47,21 @@ record ProposalSources(String title, List<Source> background, List<Source> comme
         ProposalState.Put put = ProposalCommands.read(session, proposal);
         List<Source> background = new ArrayList<>();
         List<String> facts = new ArrayList<>(ProposalFacts.of(put.motion()).values());
-        facts.addAll(ProposalReport.progress(put));
+        Optional<ProposalTrial> trial = ProposalTrial.find(session, proposal, put.motion());
+        facts.addAll(ProposalReport.progress(put, trial));
         addNumbered(background, Kind.FACT, facts);
         addNumbered(
                 background,
                 Kind.JUDGE,
-                new JudgeReasons(session)
-                        .ofProposal(proposal, put).stream()
-                                .flatMap(
-                                        vote -> vote
-                                                .reason()
-                                                .map(reason -> "A judge voted '" + vote.ruling() + "': " + reason)
-                                                .stream())
-                                .distinct()
-                                .toList());
+                trial.stream()
+                        .flatMap(found -> found.votes().stream())
+                        .flatMap(vote ->
+                                vote
+                                        .reason()
+                                        .map(reason -> "A judge voted '" + vote.ruling() + "': " + reason)
+                                        .stream())
+                        .distinct()
+                        .toList());
         ConstitutionState constitution = GuardianView.read(session);
         addNumbered(
                 background,
@@ -67,16 +69,17 @@ record ProposalSources(String title, List<Source> background, List<Source> comme
                 constitution.principles().stream()
                         .map(principle -> principle.replaceFirst("^P[0-9]+ ", ""))
                         .toList());
+        List<Source> optional = new ArrayList<>();
         constitution.amendments().forEach((number, amendment) -> {
             if (amendment.isText() && amendment.verdict() == ConstitutionState.Verdict.ADOPTED) {
-                background.add(new Source(Kind.AMENDMENT, number, amendment.title() + ": " + amendment.text()));
+                optional.add(new Source(Kind.AMENDMENT, number, amendment.title() + ": " + amendment.text()));
             }
         });
-        List<Source> comments = put.remarks().entrySet().stream()
+        put.remarks().entrySet().stream()
                 .filter(each -> each.getValue().hidden().isEmpty())
                 .map(each -> new Source(Kind.COMMENT, each.getKey(), comment(each.getValue())))
-                .toList();
-        return new ProposalSources(put.motion().title(), background, comments);
+                .forEach(optional::add);
+        return new ProposalSources(put.motion().title(), background, optional);
     }
 
     private static void addNumbered(List<Source> sources, Kind kind, List<String> texts) {
@@ -93,14 +96,14 @@ record ProposalSources(String title, List<Source> background, List<Source> comme
     }
 
     List<Source> all() {
-        return Stream.concat(background.stream(), comments.stream()).toList();
+        return Stream.concat(background.stream(), optional.stream()).toList();
     }
 
-    /** Keeps the half of the comments that best match the question. Rare words and the comment's number count most. */
+    /** Keeps the half of the optional sources that best match the question. Rare words and a source's number count most. */
     ProposalSources halved(String question) {
         Set<String> asked = SourceCheck.stems(question);
-        Map<Source, Set<String>> shared = comments.stream().collect(Collectors.toMap(comment -> comment, comment -> {
-            Set<String> stems = new HashSet<>(SourceCheck.stems(comment.text()));
+        Map<Source, Set<String>> shared = optional.stream().collect(Collectors.toMap(source -> source, source -> {
+            Set<String> stems = new HashSet<>(SourceCheck.stems(source.text()));
             stems.retainAll(asked);
             return stems;
         }));
@@ -109,17 +112,17 @@ record ProposalSources(String title, List<Source> background, List<Source> comme
                 .collect(Collectors.groupingBy(stem -> stem, Collectors.counting()));
         List<String> numbers = List.of(question.split("[^0-9]+", -1));
         Comparator<Source> relevance = Comparator.<Source, Boolean>comparing(
-                        comment -> numbers.contains(Long.toString(comment.number())))
-                .thenComparingDouble(comment -> shared.getOrDefault(comment, Set.of()).stream()
+                        source -> numbers.contains(Long.toString(source.number())))
+                .thenComparingDouble(source -> shared.getOrDefault(source, Set.of()).stream()
                         .mapToDouble(stem -> 1.0 / frequency.getOrDefault(stem, 1L))
                         .sum());
         return new ProposalSources(
                 title,
                 background,
-                comments.stream()
+                optional.stream()
                         .sorted(relevance.reversed())
-                        .limit(comments.size() / 2)
-                        .sorted(Comparator.comparingLong(Source::number))
+                        .limit(optional.size() / 2)
+                        .sorted(Comparator.comparing(Source::kind).thenComparingLong(Source::number))
                         .toList());
     }
 }

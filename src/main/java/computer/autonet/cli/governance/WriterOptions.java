@@ -1,5 +1,7 @@
 package computer.autonet.cli.governance;
 
+import computer.autonet.port.llm.JudgeException;
+import computer.autonet.port.llm.LocalModel;
 import computer.autonet.port.llm.Writer;
 import computer.autonet.port.llm.Writers;
 import computer.autonet.terminal.CliException;
@@ -19,6 +21,9 @@ import picocli.CommandLine.Option;
 public final class WriterOptions {
     /** A small model on a slow machine writes a few words a second. */
     private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    /** About 4,000 tokens. A model's whole context could take hours on a CPU. */
+    private static final int MAX_LOCAL_CHARACTERS = 16_000;
 
     @Option(
             names = "--endpoint",
@@ -44,13 +49,28 @@ public final class WriterOptions {
         return new ProposalAssistant(open(writers, progress), model);
     }
 
+    /** The model stays loaded until the command ends. */
+    private Writer local(Consumer<String> progress) {
+        LocalModel local = LocalModel.open(model, Runtime.getRuntime().availableProcessors(), progress);
+        return (instruction, material) -> {
+            if (material.length() > MAX_LOCAL_CHARACTERS) {
+                throw new JudgeException(
+                        JudgeException.Reason.CONTEXT_EXCEEDED,
+                        "without --endpoint, a model reads at most " + MAX_LOCAL_CHARACTERS + " characters",
+                        "use an endpoint");
+            }
+            progress.accept(model + " is reading " + material.length() + " characters; on a CPU this can take minutes");
+            return local.write(instruction, material);
+        };
+    }
+
     Writer open(Writers writers, Consumer<String> progress) {
         if (endpoint == null) {
             if (keyFile != null) {
                 throw CliException.users(
                         "FLAG_INVALID", "--key-file is for an endpoint", "add --endpoint, or leave out --key-file");
             }
-            return writers.openLocal(model, progress);
+            return local(progress);
         }
         try {
             return writers.open(endpoint, model, TextFile.token(keyFile), PATIENCE);

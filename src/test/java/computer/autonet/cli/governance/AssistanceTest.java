@@ -7,11 +7,14 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.cli.AtAShell;
 import computer.autonet.cli.Shell;
 import computer.autonet.port.llm.JudgeException;
+import computer.autonet.testkit.TinyJudge;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What language models write for members, and reminders: text for one reader, of which the network knows nothing. */
@@ -196,10 +199,36 @@ class AssistanceTest extends AtAShell {
         assertThat(answer.get("answer").findValuesAsText("sources"))
                 .as("comment 1 was not given to the model")
                 .containsExactly("comment 3");
-        assertThat(answer.get("note").asText()).contains("skipped the 3 comments");
+        assertThat(answer.get("note").asText()).contains("skipped 3 of");
 
         shell.written = tooLong;
         assertThat(ask(proposal, "Why?").err()).contains("even without comments");
+    }
+
+    @Test
+    @Tag("faults")
+    void withoutAnEndpointTheModelRunsHere() throws IOException {
+        Path folder = Files.createDirectory(temp.resolve("model"));
+        TinyJudge.scripted(folder, "\nIt is pretty [C1]\nIt is pretty [1]\n", "ACCEPT", "yes");
+        String model = "--model=" + folder;
+        String proposal = proposed();
+        ok("proposal", "discuss", proposal, "It is pretty", "--as", "bob");
+
+        assertThat(ok("proposal", "ask", proposal, "Is it pretty?", model).out())
+                .containsPattern("It is pretty. +comment 1");
+        assertThat(ok("proposal", "summary", proposal, model).out()).containsPattern("It is pretty. +1");
+
+        Shell.Ran missing = shell.run("proposal", "summary", proposal, "--model=" + temp.resolve("absent"));
+        assertThat(missing.exit()).isEqualTo(2);
+        assertThat(missing.err()).contains("absent");
+        assertThat(shell.run("proposal", "summary", proposal, model, "--key-file=key")
+                        .err())
+                .startsWith("FLAG_INVALID");
+        for (int comment = 0; comment < 5; comment++) {
+            ok("proposal", "discuss", proposal, "Hm. ".repeat(1_000), "--as", "bob");
+        }
+        assertThat(shell.run("proposal", "summary", proposal, model).err())
+                .contains("the discussion is too long", "at most 16000 characters");
     }
 
     /** Whoever wants to know what a moderator has hidden finds it in the log; summaries leave it out. */

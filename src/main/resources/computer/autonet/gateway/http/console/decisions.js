@@ -14,11 +14,12 @@ import { el, facts, link, part, section } from './view.js';
  */
 /** @typedef {import('./assistant.js').Assistant} Assistant */
 /**
- * @typedef {View & { organisation: string, organisationName: string, author: string, review?: string, for?: string, against?: string,
+ * @typedef {View & { organisation: string, organisationName: string, author: string, review?: string, reviewTrial?: string, appeal?: string,
+ *   for?: string, against?: string,
  *   leads?: string, ofAll: string, facts: string[], details: { alternative: number, detail: string }[], ranks: boolean,
  *   continuous: boolean, assistant?: Assistant, alternatives: { number: number, text: string }[],
  *   remarks: { number: number, author: string, answers: string, side: string, text: string }[] }} Proposal
- * @typedef {View & { court: string, question: string, ruling: string,
+ * @typedef {View & { court: string, question: string, ruling: string, appealed: boolean,
  *   exhibits: { party: string, role: string, text?: string, blob?: string, note?: string }[],
  *   votes: { round: number, juror: string, model: string, vote: string }[] }} Trial
  * @typedef {{ number: number, title: string, text: string, author: string, open: boolean, stage: string, facts: string[],
@@ -55,7 +56,8 @@ export function proposalPage(id, view) {
     refreshMillis: view.assistant?.pending || view.continuous ? REFRESH_MILLIS : undefined,
     body: [
       facts([['organisation', [el('bdi', {}, view.organisationName), ' ', link(view.organisation)]], ['author', identity(view.author)],
-        ['stage', readable(view.stage)], ['review', view.review], ['project', view.project && link(view.project)],
+        ['stage', readable(view.stage)], ['review', view.review && readable(view.review)],
+        [view.appeal ? 'appeal at' : 'trial', view.reviewTrial && link(view.reviewTrial)], ['project', view.project && link(view.project)],
         ['leading', isPoll ? view.leads : undefined],
         ['votes', view.for === undefined ? undefined : `${view.for} for and ${view.against} against, of ${view.ofAll}`]]),
       section('What it does',
@@ -79,7 +81,8 @@ export function trialPage(id, view) {
   return {
     title: view.title,
     body: [
-      facts([['court', link(view.court)], ['project', view.project && link(view.project)], ['stage', readable(view.stage)], ['ruling', view.ruling]]),
+      facts([['court', link(view.court)], ['project', view.project && link(view.project)], ['stage', readable(view.stage)],
+        ['ruling', view.appealed ? `${view.ruling}, by the named jurors` : view.ruling]]),
       view.question === view.title ? undefined : section('The question', quote(view.question.replace(/(?<=[?;]) (?=P\d )/g, '\n'))),
       view.text ? section('The case', quote(view.text)) : undefined,
       section('Statements',
@@ -91,7 +94,7 @@ export function trialPage(id, view) {
       reasonSection(view.reasons),
       decision(id, view),
       section('Jurors', records('Jurors', ['juror', '#panel', 'language model', 'vote'],
-        view.votes.map(({ round, juror, model, vote }) => [identity(juror), String(round), model, vote || 'not cast']))),
+        view.votes.map(({ round, juror, model, vote }) => [identity(juror), String(round), model.replace(/^(replay:[0-9a-f]{8}).*/, '$1'), vote || 'not cast']))),
     ],
   };
 }

@@ -11,11 +11,10 @@ import { el, facts, link, section } from './view.js';
  *   panels?: { seats: Seat[] }[] }} TrialState
  */
 
-/** The same limits as in JudgeReasons.java. */
-const MAX_TRANSCRIPT_BYTES = 4 << 20;
-const MAX_REASON = 1000;
+/** The first line of a transcript (TRIAL-18), or a judge's note. Earlier methods wrote neither. */
+const REASON = /^(?:reason|note): ([^\n]{0,1100})/;
+const FIRST_CHARACTERS = 4096;
 const FETCH_MILLIS = 5000;
-const NOTE = 'note: ';
 
 /** @param {Reason[]} [reasons] */
 export function reasonSection(reasons = []) {
@@ -29,26 +28,19 @@ export function reasonSection(reasons = []) {
       ' checks the votes that can be replayed.'));
 }
 
-/** @param {string} transcript */
-function reasonIn(transcript) {
-  if (transcript.startsWith(NOTE)) return transcript.slice(NOTE.length);
-  try {
-    const { reason } = JSON.parse(transcript);
-    return typeof reason === 'string' ? reason : '';
-  } catch {
-    return '';
-  }
-}
-
 /** @param {string} blob */
 async function readReason(blob) {
   try {
     const response = await fetch(`/v1/blobs/${hex(blob)}`, { signal: AbortSignal.timeout(FETCH_MILLIS) });
-    if (response.ok && Number(response.headers.get('Content-Length')) <= MAX_TRANSCRIPT_BYTES) {
-      const reason = reasonIn(await response.text()).trim();
-      return { reason: reason.length > MAX_REASON ? `${reason.slice(0, MAX_REASON)}...` : reason, note: 'its transcript has no reason' };
+    if (response.ok && response.body) {
+      const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+      let start = '';
+      for (let part = await reader.read(); !part.done; part = await reader.read()) {
+        start += part.value;
+        if (start.length > FIRST_CHARACTERS) await reader.cancel();
+      }
+      return { reason: REASON.exec(start)?.[1].trim(), note: 'its transcript has no reason' };
     }
-    await response.body?.cancel();
   } catch {
     // A judge can name a blob that nobody has.
   }

@@ -1,0 +1,162 @@
+package computer.autonet.cli.node;
+
+import computer.autonet.base.CodedException;
+import computer.autonet.cli.governance.Appeals;
+import computer.autonet.cli.governance.JudgeReasons.Vote;
+import computer.autonet.cli.governance.VoteReplayer;
+import computer.autonet.engine.governance.jury.VoteReplay;
+import computer.autonet.engine.governance.jury.VoteReplay.Outcome;
+import computer.autonet.engine.governance.jury.VoteReplay.Result;
+import computer.autonet.port.llm.JudgeTranscript;
+import computer.autonet.port.llm.LocalModel;
+import computer.autonet.protocol.trial.ReplayableModel;
+import computer.autonet.protocol.trial.TrialState.Stage;
+import computer.autonet.terminal.Report;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Replays a trial's votes with one local model at a time, and reports what that shows (TRIAL-20). */
+public final class LocalVoteReplayer implements VoteReplayer {
+    private static final String LIMITS = "A replay shows that a vote is the model's, not that it is right."
+            + " Anybody can run the same model, so an owner can try wordings until the judge agrees.";
+
+    @Override
+    public boolean replay(Request request, Report report, Consumer<String> progress) {
+        List<Vote> replayable = request.votes().stream()
+                .filter(vote -> ReplayableModel.parse(vote.seat().model()).isPresent())
+                .toList();
+        Map<Vote, Result> results = replayAll(request, replayable, progress);
+        List<Report> rows = new ArrayList<>();
+        for (Vote vote : request.votes()) {
+            Result otherwise = notReplayed(
+                    replayable.contains(vote)
+                            ? "no transcript names its model; give the name or folder with --model"
+                            : "the judge asked an endpoint, whose answers cannot be reproduced");
+            rows.add(row(request, vote, results.getOrDefault(vote, otherwise)));
+        }
+        List<Vote> falseVotes = replayable.stream()
+                .filter(vote -> has(results, vote, Outcome.FALSE))
+                .toList();
+        long confirmed = replayable.stream()
+                .filter(vote ->
+                        has(results, vote, Outcome.CONFIRMED) || has(results, vote, Outcome.CONFIRMED_WITHOUT_FILES))
+                .count();
+        long abstained = replayable.stream()
+                .filter(vote -> has(results, vote, Outcome.ABSTAINED))
+                .count();
+        long unchecked = request.votes().size() - confirmed - abstained - falseVotes.size();
+        report.with(
+                "replay",
+                request.votes().isEmpty()
+                        ? "no judge has revealed a vote"
+                        : confirmed + " confirmed, " + falseVotes.size() + " false, " + abstained + " abstained, "
+                                + unchecked + " not replayed");
+        if (!falseVotes.isEmpty()) {
+            report.with("grounds for appeal", grounds(request, falseVotes))
+                    .with("appeal", Appeals.command(request.id(), request.trial()));
+        }
+        report.with("limits", LIMITS).with("replayed", rows);
+        return confirmed > 0 && confirmed + abstained == replayable.size();
+    }
+
+    private static boolean has(Map<Vote, Result> results, Vote vote, Outcome outcome) {
+        Result result = results.get(vote);
+        return result != null && result.outcome() == outcome;
+    }
+
+    /** A judge may name a wrong model or none, so each vote is tried with every model that the trial names. */
+    private static Map<Vote, Result> replayAll(Request request, List<Vote> votes, Consumer<String> progress) {
+        Map<Vote, Result> results = new HashMap<>();
+        List<Vote> open = new ArrayList<>(votes);
+        for (String name : request.model().map(List::of).orElseGet(() -> namedModels(votes))) {
+            if (open.isEmpty()) {
+                break;
+            }
+            progress.accept("replaying with " + name + "; on a CPU this can take minutes");
+            try (LocalModel model = LocalModel.open(name, Runtime.getRuntime().availableProcessors(), progress)) {
+                var replay = new VoteReplay(
+                        request.reasons().session().client(),
+                        request.reasons().reader(),
+                        request.trial(),
+                        model.judge(),
+                        JudgeModelCommand.loader(),
+                        progress);
+                for (Vote vote : List.copyOf(open)) {
+                    results.put(vote, replay.replay(vote.seat(), vote.transcript()));
+                    if (vote.seat().model().equals(model.enlistment().name())) {
+                        open.remove(vote);
+                    }
+                }
+            } catch (CodedException unusable) {
+                if (request.model().isPresent()) {
+                    throw unusable;
+                }
+                open.forEach(vote -> results.put(vote, notReplayed(name + " cannot be run: " + unusable.getMessage())));
+            }
+        }
+        return results;
+    }
+
+    private static List<String> namedModels(List<Vote> votes) {
+        return votes.stream()
+                .flatMap(vote -> vote.transcript().flatMap(JudgeTranscript::parse).stream())
+                .map(JudgeTranscript::source)
+                .filter(source -> !source.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    private static Result notReplayed(String why) {
+        return new Result(Outcome.NOT_REPLAYED, List.of(), 0, "", why);
+    }
+
+    private static Report row(Request request, Vote vote, Result result) {
+        var row = new Report()
+                .with("round", vote.round())
+                .with("judge", vote.seat().juror())
+                .with("result", words(result.outcome()));
+        if (result.outcome() == Outcome.FALSE) {
+            row.with(
+                            "differs in",
+                            result.differences().stream()
+                                    .map(LocalVoteReplayer::words)
+                                    .collect(Collectors.joining(", ")))
+                    .with(
+                            "model vote",
+                            result.choice() == 0
+                                    ? "cannot tell"
+                                    : request.trial()
+                                            .matter()
+                                            .rulings()
+                                            .get(result.choice() - 1)
+                                            .text())
+                    .with("model reason", result.reason());
+        }
+        return row.with("note", Optional.of(result.remark()).filter(remark -> !remark.isEmpty()));
+    }
+
+    private static String words(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    private static String grounds(Request request, List<Vote> falseVotes) {
+        String judges =
+                falseVotes.stream().map(vote -> vote.seat().juror().brief()).collect(Collectors.joining(", "));
+        Stage stage = request.trial().stage();
+        String when = stage == Stage.RULED
+                ? "anybody can appeal until "
+                        + Instant.ofEpochMilli(request.trial().dueMillis())
+                : stage == Stage.OVER
+                        ? "but the ruling is final"
+                        : "an appeal must wait for the current panel's ruling";
+        return (falseVotes.size() == 1 ? "judge " : "judges ") + judges + " did not publish what the model says; "
+                + when;
+    }
+}
