@@ -204,7 +204,9 @@ class GuidesTest {
     @Tag("alone")
     void inTheDecisionGuideTwoOfThreeApproveATrainingAndAJurorClosesAProject() throws Exception {
         Browser.assumeInstalled();
-        GuidePage page = read("docs/guides/decide.md");
+        // JudgesGuideTest runs the rest.
+        var page =
+                new GuidePage(Files.readString(Path.of("docs/guides/decide.md")).split(JudgesGuideTest.HEADING, -1)[0]);
         List<String> joined = found("(?m)^(?:identity|address) .*?([0-9a-f]{64})", startNetworkAndJoin(page));
         String dao = lastId("dao", page.commands().replace("BOB", joined.get(0)).replace("CAROL", joined.get(1)));
         String proposal = lastId("proposal", page.commands().replace("DAO", dao));
@@ -240,7 +242,7 @@ class GuidesTest {
         return ids.get(ids.size() - 1);
     }
 
-    private static List<String> found(String regex, String printed) {
+    static List<String> found(String regex, String printed) {
         return Pattern.compile(regex)
                 .matcher(printed)
                 .results()

@@ -201,7 +201,14 @@ public final class CharterFile {
 
     /** The charter for a network. Judges that can never review would block every proposal, also the one to replace them. */
     Charter charter(Function<String, Identity> people, Session session) {
-        Charter charter = charter(people, session::process);
+        Charter charter = charter(
+                people,
+                (kind, id) -> kind == Kind.COURT && id.equals("constitution")
+                        ? LawCommands.constitutionOf(session)
+                                .court()
+                                .orElseThrow(
+                                        () -> invalid(name, "the constitution names no court", "give a court's id"))
+                        : session.process(kind, id));
         if (charter.judges()
                 .filter(court -> CourtCommands.founded(session, court).terms().models() == 0)
                 .isPresent()) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import computer.autonet.base.HostPort;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.ProfileOption;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "Example: autonet network create --host ml.example.org",
+            "         autonet network create --host ml.example.org --juror ADDRESS --judges HuggingFaceTB/SmolLM3-3B",
             "         autonet network create --out deploy/local/network --nodes a,b,c",
             "         autonet network create --out net --allocate owner:0x...:1000000",
             "To run it on one node: autonet node --config net/a.node.conf --auto"
@@ -97,6 +99,17 @@ final class NetworkCreateCommand implements Callable<Integer> {
             description = "Initial protocol parameter in the format of law show, such as solver-stake=60; repeatable.")
     Map<String, String> lawChanges = new TreeMap<>();
 
+    @Option(
+            names = "--juror",
+            paramLabel = "ADDRESS",
+            description = "A person who decides reports, and appeals against the judges; repeatable. Give an address, "
+                    + "or owner. Default: the owner alone, whose own projects then cannot be reported.")
+    List<String> jurors = new ArrayList<>();
+
+    @Option(names = "--judges", paramLabel = "MODEL", description = FirstCourts.JUDGES_HELP)
+    @Nullable
+    String judgeModel;
+
     @Override
     public Integer call() throws IOException {
         Optional<HostPort> address = Optional.ofNullable(host).map(NetworkSettings::parseHost);
@@ -110,9 +123,13 @@ final class NetworkCreateCommand implements Callable<Integer> {
         String name =
                 requireNonNullElse(displayName, address.map(HostPort::host).orElse("local"));
         List<Allocation> further = allocations.stream().map(Allocation::parse).toList();
-        var plan = new NetworkPlan(name, NetworkPlan.law(lawChanges), timeDivisor, nodes, further, address);
-        plan.check();
+        Law law = NetworkPlan.law(lawChanges);
+        FirstCourts people = FirstCourts.of(jurors, judgeModel != null, law);
+        new NetworkPlan(name, law, timeDivisor, nodes, further, people, address).check();
         Optional<OwnerProfile> owner = ownerProfile();
+        // The download is the last step before writing, so that any other mistake is reported first.
+        FirstCourts courts = people.withJudges(judgeModel, output::progress);
+        var plan = new NetworkPlan(name, law, timeDivisor, nodes, further, courts, address);
 
         Genesis genesis = plan.write(out);
         NetworkSettings settings = plan.settings(out, genesis);
@@ -120,6 +137,11 @@ final class NetworkCreateCommand implements Callable<Integer> {
         if (owner.isPresent()) {
             owner.get().save(out, genesis, settings.ownersGateways());
             ProfileOption.overrides(true).forEach(output::progress);
+        }
+        if (address.isPresent() && settings.court().isPresent() && !courts.namesOthers()) {
+            output.progress("warning: the owner is the only juror, so nobody can report the owner's projects. To name "
+                    + "others, remove " + out
+                    + " and add --juror ADDRESS for each, or appoint them later with court create --juror");
         }
         output.print(new Report()
                 .with("network", genesis.networkId())
@@ -132,7 +154,11 @@ final class NetworkCreateCommand implements Callable<Integer> {
                 .with(
                         "reports",
                         settings.court()
-                                .map(court -> "the owner is their only juror; name others with court create --juror"))
+                                .map(court -> courts.namesOthers()
+                                        ? "decided by "
+                                                + genesis.judiciary().jurors().size() + " named jurors"
+                                        : "the owner is their only juror; name others with court create --juror"))
+                .with("judges", genesis.judgesCourt())
                 .with("gateway", address)
                 .with("profile", owner.map(OwnerProfile::name))
                 .with("next", nodes.stream().findFirst().map(settings::startCommand)));

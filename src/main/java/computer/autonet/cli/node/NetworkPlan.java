@@ -36,6 +36,7 @@ import java.util.TreeMap;
  * What a new network is to be, and the writing of its genesis, keys, certificates and settings.
  *
  * @param further allocations besides those of the owner and the nodes
+ * @param courts its named jurors and judges
  * @param address where others reach its gateway; empty for a trial on one machine
  */
 record NetworkPlan(
@@ -44,6 +45,7 @@ record NetworkPlan(
         long timeDivisor,
         List<String> nodes,
         List<Allocation> further,
+        FirstCourts courts,
         Optional<HostPort> address) {
     /** The keys of each node: enough to fill a round of three solvers, its committee and an appeal. */
     private static final List<String> IDENTITIES = List.of(
@@ -91,7 +93,7 @@ record NetworkPlan(
     }
 
     NetworkSettings settings(Path out, Genesis genesis) {
-        return new NetworkSettings(out, address, NetworkCourt.of(genesis));
+        return new NetworkSettings(out, address, NetworkCourt.of(genesis), courts.settings(genesis));
     }
 
     /** The owner is a new network's only guardian. */
@@ -161,7 +163,15 @@ record NetworkPlan(
         try {
             further.forEach(allocation -> allocation.addTo(holders, atn, others));
             Identity owner = Tables.at(holders, OWNER);
-            return new Genesis(name, law, timeDivisor, atn, others, Tables.at(holders, TREASURY), List.of(owner));
+            return new Genesis(
+                    name,
+                    law,
+                    timeDivisor,
+                    atn,
+                    others,
+                    Tables.at(holders, TREASURY),
+                    List.of(owner),
+                    courts.judiciary(owner));
         } catch (IllegalArgumentException e) {
             throw new UserError("ALLOCATION_INVALID", String.valueOf(e.getMessage()), "correct --allocate", e);
         }

@@ -21,8 +21,9 @@ import java.util.stream.Stream;
  * The settings files in a new network's folder.
  *
  * @param address where others reach its gateway; empty for a trial on one machine
+ * @param judgeLines the settings of its judges
  */
-record NetworkSettings(Path folder, Optional<HostPort> address, Optional<ProcessId> court) {
+record NetworkSettings(Path folder, Optional<HostPort> address, Optional<ProcessId> court, List<String> judgeLines) {
     private static final int GATEWAY_PORT = 9090;
     private static final String LOOPBACK = "127.0.0.1";
     private static final String RETENTION = "autonet.blobs.retention = 30d";
@@ -96,10 +97,11 @@ record NetworkSettings(Path folder, Optional<HostPort> address, Optional<Process
     }
 
     private List<String> courtLines() {
-        return court.map(id -> List.of(
+        Stream<String> markets = court.stream()
+                .flatMap(id -> Stream.of(
                         "# With auto, a node serves this court's markets and judges their disputes.",
-                        "autonet.court = \"" + id + "\""))
-                .orElse(List.of());
+                        "autonet.court = \"" + id + "\""));
+        return Stream.concat(markets, judgeLines.stream()).toList();
     }
 
     String startCommand(String node) {

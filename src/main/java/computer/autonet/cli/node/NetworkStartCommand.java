@@ -76,6 +76,10 @@ final class NetworkStartCommand implements Callable<Integer> {
             description = "A new network's protocol parameter, such as report-time=5s; repeatable.")
     Map<String, String> lawChanges = new TreeMap<>();
 
+    @Option(names = "--judges", paramLabel = "MODEL", description = FirstCourts.JUDGES_HELP)
+    @Nullable
+    String judgeModel;
+
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile boolean stopping;
 
@@ -113,8 +117,10 @@ final class NetworkStartCommand implements Callable<Integer> {
         layout.requireFreePorts();
         Optional<Path> cassandra = layout.isCluster() ? Optional.of(CassandraCommand.installed()) : Optional.empty();
         if (saved.isEmpty()) {
+            FirstCourts courts =
+                    FirstCourts.of(List.of(), judgeModel != null, law).withJudges(judgeModel, output::progress);
             var plan = new NetworkPlan(
-                    "practice", law, NetworkPlan.TRIAL_DIVISOR, layout.nodes(), List.of(), Optional.empty());
+                    "practice", law, NetworkPlan.TRIAL_DIVISOR, layout.nodes(), List.of(), courts, Optional.empty());
             folder.create(layout, plan::write);
         } else {
             folder.configure(layout);
@@ -124,8 +130,9 @@ final class NetworkStartCommand implements Callable<Integer> {
             if (cassandra.isPresent()) {
                 processes.startDatabase(cassandra.get());
             }
-            Map<String, Long> ids =
-                    processes.startNodes(output.command.root().userObject().getClass());
+            Map<String, Long> ids = processes.startNodes(
+                    output.command.root().userObject().getClass(),
+                    genesis.judgesCourt().isPresent());
             profile.saveAndSelect(genesis, layout);
             ProfileOption.overrides(true).forEach(output::progress);
             new PracticeBanner(folder, layout, profileName).print(output, genesis, saved.isEmpty(), ids);
@@ -146,6 +153,9 @@ final class NetworkStartCommand implements Callable<Integer> {
     private void requireSame(PracticeFolder folder, PracticeLayout saved, Law law) {
         if (nodeNames != null && !nodeNames.equals(saved.nodes())) {
             throw differs(folder, "the nodes " + String.join(",", saved.nodes()), "--nodes");
+        }
+        if (judgeModel != null && !FirstCourts.isJudgeOf(genesis(folder), judgeModel, output::progress)) {
+            throw differs(folder, genesis(folder).judgesCourt().isEmpty() ? "no judges" : "another model", "--judges");
         }
         Map<String, String> has = LawCodec.toText(genesis(folder).law());
         Map<String, String> asked = LawCodec.toText(law);

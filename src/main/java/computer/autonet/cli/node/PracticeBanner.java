@@ -1,5 +1,6 @@
 package computer.autonet.cli.node;
 
+import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.service.practice.PracticeFolder;
 import computer.autonet.service.practice.PracticeLayout;
@@ -34,6 +35,7 @@ record PracticeBanner(PracticeFolder folder, PracticeLayout layout, String profi
                                 .collect(Collectors.joining(", ")))
                 .with("gateways", gateways)
                 .with("console", console)
+                .with("judges", genesis.judgesCourt().map(ProcessId::brief))
                 .with("profile", profile + ", selected while the network runs");
         commands.forEach(text::with);
         text.with("ready", "try these commands in another terminal; Ctrl-C stops the network");
@@ -46,6 +48,7 @@ record PracticeBanner(PracticeFolder folder, PracticeLayout layout, String profi
                 .withObject("processes", ids)
                 .with("gateways", gateways)
                 .with("console", console)
+                .with("judges", genesis.judgesCourt())
                 .with("profile", profile);
         commands.forEach(json::with);
         output.lines(text.text().lines().toList(), json);

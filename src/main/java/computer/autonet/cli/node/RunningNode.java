@@ -9,6 +9,7 @@ import computer.autonet.engine.awareness.ChainHead;
 import computer.autonet.engine.governance.Certifier;
 import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.engine.work.WorkEngine;
+import computer.autonet.port.llm.LocalModel;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.genesis.Genesis;
@@ -24,10 +25,12 @@ import computer.autonet.service.node.NodeKeystore;
 import computer.autonet.service.node.TurnedAway;
 import computer.autonet.service.node.WatchedChain;
 import computer.autonet.service.work.AutoJoiner;
+import computer.autonet.service.work.AutoJudges;
 import computer.autonet.service.work.AutoMarkets;
 import computer.autonet.service.work.Console;
 import computer.autonet.service.work.CountingListener;
 import computer.autonet.service.work.JoinPolicy;
+import computer.autonet.service.work.JudgeModel;
 import computer.autonet.service.work.ParticipantConfig;
 import computer.autonet.service.work.ProjectTargets;
 import computer.autonet.service.work.ProjectWork;
@@ -94,6 +97,7 @@ final class RunningNode {
         List<ProcessId> courts = JoinPolicy.courts(config.getStringList("autonet.accepted-courts"));
         Optional<SellerPolicy> sales = AutoMarkets.policy(
                 CourtChoice.trusted(config.getString("autonet.court")), config.getString("autonet.min-price"));
+        List<ProcessId> judgeCourts = JoinPolicy.courts(config.getStringList("autonet.judge-courts"));
         var bridgeSettings = BridgeService.BridgeSettings.of(config);
         long workSize = WorkFolder.checkedLimit(config.getBytes("autonet.work-size"));
         Node node = start(trainer);
@@ -121,6 +125,7 @@ final class RunningNode {
         var hook = new Thread(() -> stop(node, work, stopping), "autonet-stop");
         Runtime.getRuntime().addShutdownHook(hook);
         Optional<AutoJoiner> joiner = Optional.empty();
+        Optional<AutoJudges> judges = Optional.empty();
         try {
             certifier
                     .servingWhile(node.serveStates(snapshot, certifier.proofs())::isKeeper)
@@ -138,6 +143,8 @@ final class RunningNode {
                         ThreadsOption.of(config),
                         console));
             }
+            judges = joiner.filter(auto -> !judgeCourts.isEmpty()).map(auto -> judges(auto, work, judgeCourts, data));
+            judges.ifPresent(auto -> node.joined().thenRun(auto::start));
             joiner.ifPresent(auto -> node.joined().thenRun(auto::start));
             markets.ifPresent(auto -> node.joined().thenRun(auto::start));
             Membership.tell(node.system(), new News(console));
@@ -170,6 +177,7 @@ final class RunningNode {
             chain.ifPresent(ChainHead::close);
             bridge.ifPresent(BridgeService::close);
             joiner.ifPresent(AutoJoiner::close);
+            judges.ifPresent(AutoJudges::close);
             markets.ifPresent(AutoMarkets::close);
             markets = Optional.empty();
             certifier.close();
@@ -180,6 +188,16 @@ final class RunningNode {
             threads.shutdownNow();
         }
         return forget(hook) ? End.CUT_OFF : End.STOPPED;
+    }
+
+    /** Judgements have their own folder, because no training's files may displace one that is not revealed yet. */
+    private AutoJudges judges(AutoJoiner joiner, ProjectWork work, List<ProcessId> courts, Path data) {
+        var model = new JudgeModel(
+                config.getString("autonet.judge-model"),
+                (name, progress) -> LocalModel.open(name, ThreadsOption.of(config), progress),
+                Runtime.getRuntime().maxMemory(),
+                bytes -> markets.ifPresent(auto -> auto.leaveRoomFor(bytes)));
+        return new AutoJudges(joiner, work, courts, model, new WorkFolder(data.resolve("judgements")), console);
     }
 
     /** A bridge needs certificates even while no project is running. */

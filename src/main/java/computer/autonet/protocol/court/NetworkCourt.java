@@ -6,7 +6,6 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.genesis.Judiciary;
-import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.CourtTerms;
 import java.time.Duration;
@@ -51,8 +50,7 @@ public final class NetworkCourt {
 
     /** A slow machine may have several long cases before it. People need as long to appeal as to answer a report. */
     private static CourtState judges(Genesis genesis) {
-        long full = genesis.law().get(Parameter.REPORT_TIME);
-        long appeal = Math.max(Math.min(full, 60_000), genesis.scaledMillis(full));
+        long appeal = ReportTrial.reportMillis(genesis, genesis.law());
         Judiciary named = genesis.judiciary();
         var terms = new CourtTerms(
                 3, FEE, BOND, 1_000, 2 * VOTE_MILLIS, VOTE_MILLIS, appeal, 1, false, named.jurors(), named.judgeName());

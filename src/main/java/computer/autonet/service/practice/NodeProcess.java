@@ -26,6 +26,9 @@ final class NodeProcess {
     /** Workers announce themselves within seconds of the join. This bounds the wait if all of them resume work in silence. */
     private static final Duration WORKERS_PATIENCE = Duration.ofSeconds(30);
 
+    /** Hashing a large model takes a while, and a node's own settings may have switched its judges off. */
+    private static final Duration JUDGES_PATIENCE = Duration.ofMinutes(3);
+
     /** Each of a node's ten workers reports its stake and its idleness in every project, which would bury all else. */
     private static final Pattern ROUTINE =
             Pattern.compile("(locks|locked|left|withdrew|leaving) |idle .*no work at the moment");
@@ -35,6 +38,7 @@ final class NodeProcess {
     private final OutputOptions output;
     private final Process process;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final CompletableFuture<Void> judging = new CompletableFuture<>();
     private final CompletableFuture<Integer> ended;
     private volatile boolean showsEvents;
     private volatile boolean stopping;
@@ -84,7 +88,8 @@ final class NodeProcess {
         } else if (event.startsWith("idle") || event.startsWith("works for")) {
             ready.complete(null);
         }
-        if (!showsEvents || event.startsWith("stopped")) {
+        boolean ofJudges = event.startsWith("judges");
+        if (!(showsEvents || ofJudges) || event.startsWith("stopped")) {
             return;
         }
         if (json instanceof ObjectNode fields) {
@@ -94,6 +99,9 @@ final class NodeProcess {
             output.progress(prefix + line);
         } else if (!ROUTINE.matcher(line).lookingAt()) {
             output.line(prefix + line, new Report());
+        }
+        if (ofJudges) {
+            judging.complete(null);
         }
     }
 
@@ -113,6 +121,12 @@ final class NodeProcess {
     /** Completes when the node is in its cluster and its workers take work. */
     CompletableFuture<Void> ready() {
         return ready;
+    }
+
+    /** Completes when it is ready and its judges have enlisted, or it has said why they cannot. */
+    CompletableFuture<Void> readyToJudge() {
+        return ready.thenCompose(
+                joined -> judging.completeOnTimeout(null, JUDGES_PATIENCE.toSeconds(), TimeUnit.SECONDS));
     }
 
     /** Completes with the exit status, after the last line has been shown. */

@@ -197,6 +197,10 @@ public final class PracticeFolder implements AutoCloseable {
                 "autonet.keystore.file = " + LocalPaths.quote(node + ".p12"),
                 "autonet.keystore.password-file = " + LocalPaths.quote(node + ".password"),
                 "autonet.auto = true"));
+        if (!node.equals(layout.nodes().get(0))) {
+            lines.add("# One copy of the judges' model is enough for this machine.");
+            lines.add("autonet.judge-courts = []");
+        }
         for (Listener listener : Listener.values()) {
             lines.add("autonet." + listener.name().toLowerCase(Locale.ROOT) + ".port = "
                     + layout.address(node, listener).port());

@@ -62,9 +62,10 @@ public final class PracticeProcesses implements AutoCloseable {
      * Returns when all nodes are in the cluster and take work.
      *
      * @param main the program's entry
+     * @param judges whether to wait for the first node's judges too, which are not drawn for a proposal that is older than their stake
      * @return the nodes' process ids by name
      */
-    public Map<String, Long> startNodes(Class<?> main) throws IOException, InterruptedException {
+    public Map<String, Long> startNodes(Class<?> main, boolean judges) throws IOException, InterruptedException {
         output.progress("starting " + (layout.isCluster() ? "nodes " : "node ") + String.join(", ", layout.nodes()));
         Map<String, Long> ids = new LinkedHashMap<>();
         for (String name : layout.nodes()) {
@@ -72,7 +73,8 @@ public final class PracticeProcesses implements AutoCloseable {
                     new NodeProcess(main, name, folder.nodeFile(name), layout.isCluster() ? name + "  " : "", output);
             nodes.add(node);
             ids.put(name, node.pid());
-            var unusedReady = node.ready().thenRun(() -> changes.add(new Ready()));
+            var unusedReady = (judges && nodes.size() == 1 ? node.readyToJudge() : node.ready())
+                    .thenRun(() -> changes.add(new Ready()));
             var unusedEnd = node.ended().thenAccept(status -> changes.add(new NodeEnded(name, status)));
         }
         for (int ready = 0; ready < nodes.size(); ready++) {

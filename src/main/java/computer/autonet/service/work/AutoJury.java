@@ -1,28 +1,22 @@
 package computer.autonet.service.work;
 
-import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.base.Kind;
 import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Risk;
 import computer.autonet.client.TrialProofs;
 import computer.autonet.engine.challenge.ChallengeExaminer;
 import computer.autonet.engine.challenge.ComputingJuror;
 import computer.autonet.engine.challenge.Examination;
-import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.challenge.Challenge;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
-import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.Docket;
 import computer.autonet.protocol.court.Juror;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.protocol.trial.TrialState;
@@ -34,17 +28,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Makes a machine's keys computing jurors of one court (SELL-06). Without a trial it only listens to the court's log. Its methods block. */
 final class AutoJury implements AutoCloseable {
-    /** For renewals of stakes, which no entry announces. */
-    private static final long RECHECK_MILLIS = 10 * 60_000;
-
-    private static final long ENLIST_PAUSE_MILLIS = 60_000;
     private static final int MAX_VERDICTS = 64;
 
     /** Creates a juror's examiners, which give up after a time. */
@@ -57,10 +44,9 @@ final class AutoJury implements AutoCloseable {
     private final NetworkClient client;
     private final ProcessId court;
     private final MachineStakes stakes;
-    private final ProjectWork work;
+    private final JurorKeys keys;
     private final Examiners examiners;
     private final Runnable convicted;
-    private final Console console;
     private final Map<Identity, ComputingJuror> jurors = new HashMap<>();
 
     /** A node's keys may fill a panel, and compute its answer once. */
@@ -69,16 +55,10 @@ final class AutoJury implements AutoCloseable {
     /** The open trials against this machine's seller. */
     private final Set<ProcessId> accusations = new HashSet<>();
 
-    private final AtomicBoolean changed = new AtomicBoolean();
-    private volatile @Nullable ResumingWatch watch;
-    private volatile boolean stopped;
     private boolean needed;
     private boolean warned;
     private long nextLookMillis;
     private long nextRenewalMillis;
-    private long nextEnlistMillis;
-    private long preparedTrial;
-    private String said = "";
 
     /** @param convicted runs when the court has found an answer of this machine false */
     AutoJury(
@@ -93,9 +73,8 @@ final class AutoJury implements AutoCloseable {
         this.client = client.live().accept(Risk.ROUND_PHASE);
         this.court = court;
         this.stakes = stakes;
-        this.work = work;
+        this.keys = new JurorKeys(this.client, court, stakes, work, console);
         this.examiners = examiners;
-        this.console = console;
     }
 
     /**
@@ -105,22 +84,19 @@ final class AutoJury implements AutoCloseable {
      */
     void turn(boolean enlists) {
         long now = client.timer().millis();
-        if (stopped || (!changed.getAndSet(false) && enlists == needed && now < nextLookMillis)) {
+        if (keys.isClosed() || (!keys.takeChange() && enlists == needed && now < nextLookMillis)) {
             return;
         }
         needed = enlists;
         // Stands if this turn fails.
-        nextLookMillis = now + ENLIST_PAUSE_MILLIS / 6;
-        if (watch == null) {
-            long next = await(client.process(court, 0, 1)).nextSlot();
-            watch = new ResumingWatch(client, court, next, entry -> changed.set(true), why -> changed.set(true));
-        }
+        nextLookMillis = now + JurorKeys.RETRY_MILLIS;
+        keys.watch();
         CourtState.Founded state = TrialProofs.confirmTerms(client, court, read());
         boolean incomplete = enlists && enlistMissing(state, now);
-        prepareDraw(state);
+        keys.prepareDraw(state);
         followAccusations(state);
         boolean sitting = attend(state, now);
-        nextLookMillis = sitting ? now : incomplete ? nextEnlistMillis : nextRenewalMillis;
+        nextLookMillis = sitting ? now : incomplete ? keys.nextEnlistMillis() : nextRenewalMillis;
     }
 
     private CourtState.Founded read() {
@@ -134,70 +110,13 @@ final class AutoJury implements AutoCloseable {
 
     /** Returns whether a key is not a juror yet. */
     private boolean enlistMissing(CourtState.Founded state, long now) {
-        List<SigningKey> missing = stakes.keys().stream()
-                .filter(key -> !state.jurors().containsKey(key.identity()))
-                .toList();
-        if (!missing.isEmpty() && now >= nextEnlistMillis) {
-            nextEnlistMillis = now + ENLIST_PAUSE_MILLIS;
-            TrialProofs.lackOfTime(client, state.terms()).ifPresent(refusal -> {
-                throw refusal;
-            });
-            Amount locked = missing.stream()
-                    .map(key -> enlist(key, state.terms().bond()))
-                    .reduce(Amount.ZERO, Amount::plus);
-            say(
-                    locked.isZero()
-                            ? "--max-stake or the balance leaves no juror's stake beside the stake for training"
-                            : "locked " + locked.brief() + " ATN to judge by computation; a trial risks "
-                                    + state.terms().bond().brief() + " ATN");
-        } else if (missing.isEmpty()
-                && !warned
-                && state.jurors().size() <= state.terms().seats()) {
+        boolean incomplete = keys.enlistMissing(state, now, "by computation");
+        if (!incomplete && !warned && state.jurors().size() <= state.terms().seats()) {
             warned = true;
-            say("it cannot rule on this machine's answers: a panel needs "
+            keys.say("it cannot rule on this machine's answers: a panel needs "
                     + state.terms().seats() + " other jurors; run a node with --auto and --court, or more workers");
         }
-        return !missing.isEmpty();
-    }
-
-    /** Returns the key's stake, which may be on its way already. */
-    private Amount enlist(SigningKey key, Amount bond) {
-        Hash address = key.identity().address();
-        AccountState account = await(client.account(address)).state();
-        NetworkInfo network = await(client.network());
-        Consumer<Amount> locking = stake -> await(client.submit(
-                key,
-                network.owned(Kind.ACCOUNT, address),
-                CourtCommand.lock(
-                        court, CourtCommand.Enlist.PURPOSE, stake, network.nowMillis(), new CourtCommand.Enlist(""))));
-        return account.locks().values().stream()
-                .filter(lock -> lock.holder().equals(court) && lock.purpose().equals(CourtCommand.Enlist.PURPOSE))
-                .map(lock -> lock.amount())
-                .findFirst()
-                .or(() -> stakes.jurorStakes(key, account.balance(), bond).stream()
-                        .filter(stake -> !stopped && stakes.ifGranted(court, key, stake, () -> locking.accept(stake)))
-                        .findFirst())
-                .orElse(Amount.ZERO);
-    }
-
-    /** A panel is drawn by a beacon, and a network that has never trained has no validators to make one. */
-    private void prepareDraw(CourtState.Founded state) {
-        if (state.convened().isEmpty() || state.convened().lastKey() == preparedTrial) {
-            return;
-        }
-        ProcessId committee = ProcessId.committee(await(client.network()).id());
-        Set<Identity> validators =
-                new HashSet<>(await(client.committee()).state().members().keySet());
-        for (SigningKey key : stakes.validators(committee)) {
-            work.seatValidator(key, committee);
-            validators.add(key.identity());
-        }
-        long least = await(client.law()).get(Parameter.BEACON_MEMBERS);
-        if (validators.size() < least) {
-            say("a trial waits until the network has " + least
-                    + " validators; a node with --auto and --court supplies them");
-        }
-        preparedTrial = state.convened().lastKey();
+        return incomplete;
     }
 
     /** SELL-05: a faulty machine or a dishonest court would take one stake after another. A ruling may come long after the job. */
@@ -217,7 +136,7 @@ final class AutoJury implements AutoCloseable {
                                     .orElseThrow()
                                     .ruling()
                             == ChallengeOutcome.FALSE.ruling()) {
-                say(
+                keys.say(
                         "it found an answer of this machine false; check the machine and the court, and restart to sell again");
                 convicted.run();
             }
@@ -240,7 +159,7 @@ final class AutoJury implements AutoCloseable {
             sitting |= seated;
         }
         if (renews) {
-            nextRenewalMillis = now + RECHECK_MILLIS;
+            nextRenewalMillis = now + JurorKeys.RECHECK_MILLIS;
         }
         return sitting;
     }
@@ -252,7 +171,7 @@ final class AutoJury implements AutoCloseable {
                 key,
                 court,
                 examiners.of(key, limit).stream().map(this::remembering).toList(),
-                this::say);
+                keys::say);
     }
 
     private ChallengeExaminer remembering(ChallengeExaminer examiner) {
@@ -268,24 +187,8 @@ final class AutoJury implements AutoCloseable {
 
     /** An absent juror would be drawn and lose bonds. Any thread may call this. */
     void resign() {
-        stopped = true;
-        CourtState.Founded state = read();
-        for (SigningKey key : stakes.keys()) {
-            if (state.jurors().containsKey(key.identity()) && !state.resigned().containsKey(key.identity())) {
-                await(client.submit(key, court, new CourtCommand.Resign()));
-                say("resigned; the stake returns after its trials");
-            }
-        }
-    }
-
-    private synchronized void say(String text) {
-        if (!text.equals(said)) {
-            said = text;
-            console.say(
-                    "court",
-                    court.brief() + ": " + text,
-                    event -> event.with("court", court).with("what", text));
-        }
+        keys.close();
+        keys.resign(read());
     }
 
     private <T> T await(CompletionStage<T> answer) {
@@ -294,7 +197,6 @@ final class AutoJury implements AutoCloseable {
 
     @Override
     public void close() {
-        stopped = true;
-        Optional.ofNullable(watch).ifPresent(ResumingWatch::close);
+        keys.close();
     }
 }

@@ -17,8 +17,8 @@ import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.role.Role;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -31,8 +31,8 @@ final class StakeBudget {
     /** Stakes granted to participants that may not have locked them yet. */
     private final Map<Place, Amount> granted = new HashMap<>();
 
-    /** Present if the machine sells computation. Otherwise such stakes are the operator's own affair. */
-    private volatile Optional<ProcessId> court = Optional.empty();
+    /** Empty unless the machine sells computation or judges. Otherwise such stakes are the operator's own affair. */
+    private final Set<ProcessId> courts = ConcurrentHashMap.newKeySet();
 
     StakeBudget(JoinPolicy policy, Supplier<ProcessId> committee) {
         this.policy = policy;
@@ -41,7 +41,7 @@ final class StakeBudget {
 
     /** From now on the stakes at this court and in markets count too. */
     void includeSales(ProcessId sellingAt) {
-        court = Optional.of(sellingAt);
+        courts.add(sellingAt);
     }
 
     /** SELL-03: like {@link #grant}, but sales leave each of the {@code members} the stake for one project. */
@@ -95,9 +95,8 @@ final class StakeBudget {
     }
 
     private boolean isSale(Lock lock) {
-        return court.filter(id -> isProviderStake(lock)
-                        || (lock.holder().equals(id) && lock.purpose().equals(CourtCommand.Enlist.PURPOSE)))
-                .isPresent();
+        return (!courts.isEmpty() && isProviderStake(lock))
+                || (courts.contains(lock.holder()) && lock.purpose().equals(CourtCommand.Enlist.PURPOSE));
     }
 
     /** Grants a stake if limit and balance allow it. A coordinator also needs its stake as a validator. */

@@ -1,0 +1,117 @@
+package computer.autonet.cli.node;
+
+import static computer.autonet.cli.node.NetworkCommand.OWNER;
+
+import com.typesafe.config.ConfigUtil;
+import computer.autonet.base.Identity;
+import computer.autonet.port.file.PathNames;
+import computer.autonet.port.llm.LocalModel;
+import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.genesis.Judiciary;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.trial.CourtTerms;
+import computer.autonet.protocol.trial.ReplayableModel;
+import computer.autonet.support.UserError;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A new network's {@code --juror} and {@code --judges} (GEN-07).
+ *
+ * @param others the named jurors besides the owner, whose key does not exist yet
+ * @param source where nodes find the judges' model; empty without judges
+ */
+record FirstCourts(List<Identity> others, boolean ownerSits, Optional<ReplayableModel> judge, String source) {
+    static final String JUDGES_HELP =
+            "Give a new network language-model judges, which its nodes run. MODEL is a folder or a "
+                    + "Hugging Face name, such as HuggingFaceTB/SmolLM3-3B (a download of 6 GB; each node needs 8 GB of memory).";
+
+    /** Checks the flags, and downloads nothing. */
+    static FirstCourts of(List<String> jurors, boolean judges, Law law) {
+        if ((judges || !jurors.isEmpty()) && !RulesFeature.REPLAYABLE_JUDGES.isEnacted(law)) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    (judges ? "--judges" : "--juror") + " needs version 6 of the rules",
+                    "leave out --law rules-version");
+        }
+        List<Identity> others = jurors.stream()
+                .filter(juror -> !juror.equals(OWNER))
+                .map(FirstCourts::address)
+                .distinct()
+                .toList();
+        boolean ownerSits = jurors.contains(OWNER);
+        if (others.size() + (ownerSits ? 1 : 0) > CourtTerms.MAX_NAMED_JURORS) {
+            throw new UserError("FLAG_INVALID", "too many jurors", "name at most " + CourtTerms.MAX_NAMED_JURORS);
+        }
+        return new FirstCourts(others, ownerSits, Optional.empty(), "");
+    }
+
+    private static Identity address(String juror) {
+        try {
+            return Identity.ofHex(juror);
+        } catch (IllegalArgumentException e) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "--juror '" + juror + "' is no address",
+                    "give owner, or the 64 digits that the juror's key create printed",
+                    e);
+        }
+    }
+
+    /** Downloads and hashes the model, if one is named. */
+    FirstCourts withJudges(@Nullable String model, Consumer<String> progress) {
+        if (model == null) {
+            return this;
+        }
+        if (model.isBlank()) {
+            throw new UserError("FLAG_INVALID", "--judges names no model", "give a Hugging Face name or a folder");
+        }
+        ReplayableModel name = enlistment(model, progress);
+        return new FirstCourts(
+                others,
+                ownerSits,
+                Optional.of(name),
+                PathNames.isFolder(model)
+                        ? Path.of(model).toAbsolutePath().normalize().toString()
+                        : model);
+    }
+
+    static boolean isJudgeOf(Genesis genesis, String model, Consumer<String> progress) {
+        return genesis.judiciary()
+                .judge()
+                .filter(judge -> judge.equals(enlistment(model, progress)))
+                .isPresent();
+    }
+
+    private static ReplayableModel enlistment(String model, Consumer<String> progress) {
+        try (LocalModel opened = LocalModel.open(model, 1, progress)) {
+            return opened.enlistment();
+        }
+    }
+
+    boolean namesOthers() {
+        return !others.isEmpty();
+    }
+
+    Judiciary judiciary(Identity owner) {
+        return new Judiciary(
+                Stream.concat(others.stream(), Stream.of(owner).filter(any -> ownerSits))
+                        .toList(),
+                judge);
+    }
+
+    /** The lines for the nodes' settings. */
+    List<String> settings(Genesis genesis) {
+        return genesis.judgesCourt()
+                .map(court -> List.of(
+                        "# With auto, a node judges proposals, projects and reports with this model.",
+                        "autonet.judge-courts = [\"" + court + "\"]",
+                        "autonet.judge-model = " + ConfigUtil.quoteString(source)))
+                .orElse(List.of());
+    }
+}
