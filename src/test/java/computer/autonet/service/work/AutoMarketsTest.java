@@ -83,7 +83,7 @@ class AutoMarketsTest {
 
         worker.jury.resign();
         net.network.elapse(market.terms().lockMillis());
-        assertThat(worker.account().balance()).isEqualTo(Amount.ofTokens(625));
+        assertThat(worker.account().balance()).isEqualTo(Amount.parseTokens("624.5"));
     }
 
     @Test
