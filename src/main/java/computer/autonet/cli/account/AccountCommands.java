@@ -142,6 +142,7 @@ public final class AccountCommands implements Runnable {
                     .with("total", account.total())
                     .with("assets", assets(account))
                     .with("locks", locks(account));
+            ReputationReport.addTo(report, session, hash);
             if (entries > 0) {
                 addEarnings(report, session, hash, entries, output);
             }

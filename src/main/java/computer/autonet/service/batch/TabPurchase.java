@@ -132,7 +132,7 @@ final class TabPurchase {
             funds.requireAffordable(tabs.market().id(), work.round(), tabs.open());
         }
         progress.accept("note: the providers read the rows that they compute");
-        funds.noteOnStakes(markets).ifPresent(progress);
+        funds.notes(markets, tabs.market()).forEach(progress);
         ProcessId court = tabs.market().terms().court();
         session.await(session.client().at(Freshness.RECENT).state(court, CourtState.Founded.class))
                 .filter(state -> policy.challenges()
@@ -143,9 +143,10 @@ final class TabPurchase {
 
     private void buy(RowSpool rows, AnswerCache cache, MarketClient at, BuyerTabs.Funds funds) {
         Amount spent = journal.cost().minus(earlierCost);
-        BatchPolicy limited = policy.withBudget(order.budget()
-                .map(budget -> funds.available().min(budget.minus(budget.min(spent))))
-                .orElse(funds.available()));
+        BatchPolicy limited = markets.policyAt(at)
+                .withBudget(order.budget()
+                        .map(budget -> funds.available().min(budget.minus(budget.min(spent))))
+                        .orElse(funds.available()));
         var keeper = new AnswerKeeper(journal, rows, cache);
         try (var local = new LocalPieces(rows, work.format(), work.local());
                 var sellers =

@@ -190,7 +190,9 @@ class FunctionMarketTest {
         assertThat(sim.provider(CHEAP).status()).isEqualTo(ProviderStatus.ACTIVE);
         sim.finish();
         assertThat(sim.profit(BUYER)).isZero();
-        assertThat(sim.profit(CHEAP)).as("the jurors' fees, and the validators' fee on the refunded pay").isEqualByComparingTo("-3.00002");
+        assertThat(sim.profit(CHEAP))
+                .as("the jurors' fees, and the validators' fee on the refunded pay")
+                .isEqualByComparingTo("-3.00002");
     }
 
     @ParameterizedTest
