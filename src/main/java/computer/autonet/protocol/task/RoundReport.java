@@ -81,6 +81,11 @@ public record RoundReport(
                 || terms.verification().fitsWeights();
     }
 
+    /** Whether a bounty's round left the model as it was. Its figures then differ from the previous ones only by their test rows. */
+    public boolean keepsBase() {
+        return bounty.filter(fit -> fit.removedMicros() == 0).isPresent();
+    }
+
     public double value() {
         return (double) valueMicros / Law.WHOLE;
     }
