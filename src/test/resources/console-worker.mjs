@@ -48,7 +48,7 @@ assert.equal(await net(), BigInt(expected.forgerNet));
 await look('slashed', [DESKTOP]);
 
 await visit(page, `#/identity/${expected.seller}`, 'Pending pay');
-assert.equal(await card('pending'), 100_000_000_000_000n, 'ten units at 0.0000125 ATN, less a royalty of a fifth');
+assert.equal(await card('pending'), 98_000_000_000_000n, 'ten units at 0.0000125 ATN, less a royalty of a fifth and the fee');
 assert.match(await rows('Stakes').filter({ hasText: 'Birds' }).innerText(), new RegExp(`On leaving, from ${expected.release}`));
 await look('pending');
 

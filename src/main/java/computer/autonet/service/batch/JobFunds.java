@@ -74,10 +74,6 @@ record JobFunds(BatchOrder order, RowSpool rows, List<MarketProvider> providers)
                         + "; the job stops when that is spent, and a new run continues it");
     }
 
-    Optional<String> noteOnStakes(JobMarkets markets) {
-        return markets.existing().flatMap(market -> noteOnStakes(markets.withinLimit(market, providers)));
-    }
-
     private Optional<String> noteOnStakes(List<MarketProvider> usable) {
         long covered = JobMarkets.coveredUnits(usable);
         long units = rows.units(rows.all());

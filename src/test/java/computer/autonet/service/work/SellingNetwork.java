@@ -1,7 +1,5 @@
 package computer.autonet.service.work;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -29,15 +27,17 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.constitution.ConstitutionCommand;
+import computer.autonet.protocol.constitution.ConstitutionState;
 import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.market.SoldFunction;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.testkit.VirtualNetwork;
+import computer.autonet.v1.GetNetworkRequest;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.InvocationTargetException;
@@ -61,6 +61,7 @@ final class SellingNetwork {
     final NetworkClient client;
     final ProcessId court;
     private final List<Machine> machines = new ArrayList<>();
+    private Optional<LawSchedule> enacted = Optional.empty();
 
     private static final class Host {
         @Mixin
@@ -81,7 +82,7 @@ final class SellingNetwork {
             var host = new Host();
             new CommandLine(host).setOut(new PrintWriter(printed));
             var console = new Console(host.output);
-            NetworkClient own = countingClient();
+            NetworkClient own = connect(() -> calls++);
             var engine = new WorkEngine(
                     own,
                     new SoftmaxTrainer(network.clock),
@@ -126,22 +127,6 @@ final class SellingNetwork {
             machines.add(this);
         }
 
-        private NetworkClient countingClient() {
-            GatewayApi real = network.gateway();
-            var counting = (GatewayApi) Proxy.newProxyInstance(
-                    GatewayApi.class.getClassLoader(),
-                    new Class<?>[] {GatewayApi.class},
-                    (proxy, method, arguments) -> {
-                        calls++;
-                        try {
-                            return method.invoke(real, arguments);
-                        } catch (InvocationTargetException e) {
-                            throw e.getTargetException();
-                        }
-                    });
-            return new NetworkClient(counting, Witness.NONE, network.clock);
-        }
-
         @Override
         public List<String> names() {
             return names;
@@ -181,6 +166,7 @@ final class SellingNetwork {
     static SellingNetwork atVersion5() {
         var law = new TreeMap<>(LawCodec.toText(Law.FIRST));
         law.put("rules-version", "5");
+        law.put("enactment-notice", "20s");
         return new SellingNetwork(LawCodec.fromText(law), List.of(BUYER.identity()));
     }
 
@@ -191,8 +177,29 @@ final class SellingNetwork {
         var genesis = new Genesis(
                 "selling", law, 10_080, funds, Tables.empty(), key("treasury").identity(), guardians);
         network = new VirtualNetwork(genesis);
-        client = network.client();
+        client = connect(() -> {});
         court = NetworkCourt.of(genesis).orElseThrow();
+    }
+
+    /** The virtual gateway knows only the law of the genesis, so this adds the one that is in force. */
+    private NetworkClient connect(Runnable onCall) {
+        GatewayApi real = network.gateway();
+        var gateway = (GatewayApi) Proxy.newProxyInstance(
+                GatewayApi.class.getClassLoader(), new Class<?>[] {GatewayApi.class}, (proxy, method, arguments) -> {
+                    onCall.run();
+                    if (enacted.isPresent() && method.getName().equals("getNetwork")) {
+                        return real.getNetwork(GetNetworkRequest.getDefaultInstance())
+                                .thenApply(answer -> answer.toBuilder()
+                                        .setLaw(LawCodec.toProto(enacted.get().at(answer.getNowMillis())))
+                                        .build());
+                    }
+                    try {
+                        return method.invoke(real, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getTargetException();
+                    }
+                });
+        return new NetworkClient(gateway, Witness.NONE, network.clock);
     }
 
     /** Returns when the version is in force. */
@@ -203,10 +210,8 @@ final class SellingNetwork {
                 "Upgrade", "All nodes are ready.", "", new TreeMap<>(Map.of("rules-version", 6L)));
         network.result(client.submit(BUYER, constitution, upgrade));
         network.result(client.submit(BUYER, constitution, new ConstitutionCommand.GiveOpinion(1, true, "Yes.")));
-        for (int turn = 0; !RulesFeature.REPUTATION.isEnacted(network.result(client.law())); turn++) {
-            assertThat(turn).isLessThan(100);
-            run(20);
-        }
+        enacted = Optional.of(((ConstitutionState) network.state(constitution)).laws());
+        run(40);
     }
 
     static SigningKey key(String name) {
