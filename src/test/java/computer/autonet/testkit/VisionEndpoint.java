@@ -75,9 +75,18 @@ public final class VisionEndpoint implements AutoCloseable {
                   {"token": "1", "logprob": %s}, {"token": "2", "logprob": %s}]}]}}]}
                 """,
                 request.path("model").asText(),
-                request.has("response_format") ? "{\\\"ruling\\\": 1}" : colour + ".",
+                content(request, colour),
                 Math.log(first),
                 Math.log(1 - first));
+    }
+
+    private static String content(JsonNode request, String colour) {
+        JsonNode words = request.at("/response_format/json_schema/schema/properties/ruling/enum");
+        if (words.path(0).isTextual()) {
+            String ruling = words.get(colour.equals("red") ? 1 : 2).asText();
+            return "{\\\"reason\\\": \\\"It is " + colour + ".\\\", \\\"ruling\\\": \\\"" + ruling + "\\\"}";
+        }
+        return request.has("response_format") ? "{\\\"ruling\\\": 1}" : colour + ".";
     }
 
     public URI address() {

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /** A client for one model at an OpenAI-compatible chat completion endpoint. */
 public final class ChatEndpoint {
@@ -37,15 +36,6 @@ public final class ChatEndpoint {
 
     /** Fields that some models refuse, such as OpenAI's reasoning models. */
     private static final List<String> OPTIONAL_FIELDS = List.of("max_tokens", "temperature", "seed", "response_format");
-
-    /** Characters that people do not see, so that nobody can tell a model what others cannot read. */
-    private static final Pattern UNSEEN = Pattern.compile("[\\p{Cf}\\p{Zl}\\p{Zp}]");
-
-    /**
-     * How marks begin that tell messages apart, such as {@code <|im_end|>}, {@code </s>} and {@code [INST]}. Many endpoints read
-     * them within a message, too, where they would end it.
-     */
-    private static final Pattern MARK = Pattern.compile("([<\\[])(?=[/|\uFF5C_\\p{L}])");
 
     /** A request exactly as it was sent, and its answer. */
     record Exchange(String request, JsonNode answer) {
@@ -138,7 +128,9 @@ public final class ChatEndpoint {
     ObjectNode request(String instruction, String material, int tokens) {
         ObjectNode body = JSON.createObjectNode();
         body.put("model", model);
-        body.putArray("messages").add(message("system", instruction)).add(message("user", harmless(material)));
+        body.putArray("messages")
+                .add(message("system", instruction))
+                .add(message("user", UntrustedText.defused(material)));
         return body.put("temperature", 0).put("seed", 1).put("max_tokens", tokens);
     }
 
@@ -147,13 +139,9 @@ public final class ChatEndpoint {
         ObjectNode body = request(instruction, material + question, tokens);
         if (!images.isEmpty()) {
             ((ObjectNode) body.at("/messages/1"))
-                    .set("content", ImageParts.content(harmless(material), images, question));
+                    .set("content", ImageParts.content(UntrustedText.defused(material), images, question));
         }
         return body;
-    }
-
-    private static String harmless(String material) {
-        return MARK.matcher(UNSEEN.matcher(material).replaceAll("")).replaceAll("$1 ");
     }
 
     private static ObjectNode message(String role, String content) {

@@ -4,9 +4,13 @@ import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeException.Reason;
+import computer.autonet.port.llm.JudgeTranscript;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -15,37 +19,44 @@ import java.util.function.Function;
  * differ even with the same model file.
  */
 public final class ChatJudge implements Judge {
-    /** With fewer characters from all parties together, a judgement would be a guess. */
-    private static final int MIN_BUDGET = 500;
-
     /** The right ruling is the first. */
-    private static final Brief TRIAL_QUESTION = new Brief(
+    static final Brief TRIAL_QUESTION = new Brief(
             "Was the parcel delivered?",
             "",
             List.of("The recipient signed for the parcel and confirms that it arrived."),
             List.of("yes", "no"));
 
+    static final String MISSED_TRIAL_QUESTION =
+            "the model did not find the right ruling of an easy trial question; it may lose its bonds";
+
+    /** Failures after which an endpoint may still give one token. */
+    private static final Set<Reason> GIVES_NO_REASON =
+            Set.of(Reason.OTHER_FORM, Reason.OUT_OF_TOKENS, Reason.CONTEXT_EXCEEDED);
+
     private final Consumer<String> notices;
     private final List<ChatEndpoint> endpoints;
-    private final Interview interview;
+    private final RulingMethod method;
+
+    /** How each endpoint is asked, once it has answered the trial question. */
+    private final Map<ChatEndpoint, Probe> probes = new ConcurrentHashMap<>();
+
+    /** A way of asking that works at an endpoint, and its ruling on the trial question. */
+    private record Probe(Interview interview, int choice) {}
 
     public ChatJudge(ChatEndpoint endpoint) {
-        this(List.of(endpoint), true);
+        this(List.of(endpoint), RulingMethod.REASONS);
     }
 
-    /**
-     * @param endpoints of the same model, at least one; each is asked if those before it give nothing that can be used
-     * @param probabilities whether they tell how likely each word was
-     */
-    public ChatJudge(List<ChatEndpoint> endpoints, boolean probabilities) {
-        this(endpoints, probabilities, notice -> {});
+    /** @param endpoints of the same model, at least one; each is asked if those before it give nothing that can be used */
+    public ChatJudge(List<ChatEndpoint> endpoints, RulingMethod method) {
+        this(endpoints, method, notice -> {});
     }
 
     /** @param notices takes warnings for the judge's operator */
-    public ChatJudge(List<ChatEndpoint> endpoints, boolean probabilities, Consumer<String> notices) {
+    public ChatJudge(List<ChatEndpoint> endpoints, RulingMethod method, Consumer<String> notices) {
         this.notices = notices;
         this.endpoints = List.copyOf(endpoints);
-        this.interview = probabilities ? new LogOdds() : new BothOrders();
+        this.method = method;
     }
 
     @Override
@@ -111,25 +122,67 @@ public final class ChatJudge implements Judge {
     /** TRIAL-09: halves the parties' texts until the endpoint reads the whole prompt. */
     private Judgement fitted(ChatEndpoint endpoint, Brief brief, List<EvidenceImage> images) {
         int all = EvidenceBudget.characters(brief);
-        for (int budget = all; ; budget /= 2) {
+        Interview interview = interview(endpoint);
+        return EvidenceBudget.halving(brief, (shortened, budget) -> {
+            Judgement judgement = interview.ask(endpoint, shortened, images);
+            if (budget == all) {
+                return judgement;
+            }
+            notices.accept("the model read " + budget + " of " + all + " characters, shared equally among the parties;"
+                    + " start the server with a larger context to have it read all");
+            return brief.evidence().isEmpty() ? undecided(judgement) : judgement;
+        });
+    }
+
+    /** Without evidence the text itself is judged, and its unread part could say anything. */
+    private static Judgement undecided(Judgement partial) {
+        byte[] transcript = JudgeTranscript.parse(partial.transcript())
+                .map(read -> new JudgeTranscript(
+                                LocalJudge.TOO_LONG.reason(), "", List.of(), read.asked(), read.answered())
+                        .encode())
+                .orElse(partial.transcript());
+        return new Judgement(0, partial.prompt(), transcript);
+    }
+
+    private Interview interview(ChatEndpoint endpoint) {
+        return switch (method) {
+            case REASONS -> probed(endpoint).interview();
+            case ONE_TOKEN -> new LogOdds();
+            case BOTH_ORDERS -> new BothOrders();
+        };
+    }
+
+    private Probe probed(ChatEndpoint endpoint) {
+        Probe probe = probes.get(endpoint);
+        if (probe == null) {
+            probe = probe(endpoint);
+            probes.put(endpoint, probe);
+        }
+        return probe;
+    }
+
+    /** TRIAL-11: the trial question decides the method, so that no party's evidence can force the weaker one. */
+    private Probe probe(ChatEndpoint endpoint) {
+        try {
+            return new Probe(new ReasonFirst(false), trialRuling(new ReasonFirst(true), endpoint));
+        } catch (JudgeException noReason) {
+            if (!GIVES_NO_REASON.contains(noReason.reason())) {
+                throw noReason;
+            }
             try {
-                Judgement judgement = interview.ask(endpoint, EvidenceBudget.fit(brief, budget), images);
-                if (budget == all) {
-                    return judgement;
-                }
-                notices.accept(
-                        "the model read " + budget + " of " + all + " characters, shared equally among the parties;"
-                                + " start the server with a larger context to have it read all");
-                // Without evidence the text itself is judged, and its unread part could say anything.
-                return brief.evidence().isEmpty()
-                        ? new Judgement(0, judgement.prompt(), judgement.transcript())
-                        : judgement;
-            } catch (JudgeException e) {
-                if (e.reason() != Reason.CONTEXT_EXCEEDED || budget / 2 < MIN_BUDGET) {
-                    throw e;
-                }
+                var probe = new Probe(new LogOdds(), trialRuling(new LogOdds(), endpoint));
+                notices.accept("the judge reads one token and gives no reasons, which is far less accurate, because "
+                        + noReason.problem());
+                return probe;
+            } catch (JudgeException noToken) {
+                noReason.addSuppressed(noToken);
+                throw noToken.reason() == Reason.UNREACHABLE ? noToken : noReason;
             }
         }
+    }
+
+    private static int trialRuling(Interview interview, ChatEndpoint endpoint) {
+        return interview.ask(endpoint, TRIAL_QUESTION, List.of()).choice();
     }
 
     /**
@@ -141,9 +194,11 @@ public final class ChatJudge implements Judge {
         List<JudgeException> failures = new ArrayList<>();
         for (ChatEndpoint endpoint : endpoints) {
             try {
-                if (interview.ask(endpoint, TRIAL_QUESTION, List.of()).choice() != 1) {
-                    notices.accept(
-                            "the model did not find the right ruling of an easy trial question; it may lose its bonds");
+                int choice = method == RulingMethod.REASONS
+                        ? probed(endpoint).choice()
+                        : trialRuling(interview(endpoint), endpoint);
+                if (choice != 1) {
+                    notices.accept(MISSED_TRIAL_QUESTION);
                 }
                 endpoint.notices().forEach(notices);
             } catch (JudgeException e) {

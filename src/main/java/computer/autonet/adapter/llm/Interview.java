@@ -50,14 +50,7 @@ interface Interview {
 
     /** Allows only the answers {@code {"ruling": N}} from {@code first} to {@code last}. OpenAI requires an object at the top. */
     static ObjectNode constrained(ObjectNode request, int first, int last) {
-        ObjectNode schema = request.putObject("response_format")
-                .put("type", "json_schema")
-                .putObject("json_schema")
-                .put("name", "ruling")
-                .put("strict", true)
-                .putObject("schema")
-                .put("type", "object")
-                .put("additionalProperties", false);
+        ObjectNode schema = JSON.createObjectNode().put("type", "object").put("additionalProperties", false);
         schema.putArray("required").add("ruling");
         ArrayNode numbers = schema.putObject("properties")
                 .putObject("ruling")
@@ -66,6 +59,16 @@ interface Interview {
         for (int number = first; number <= last; number++) {
             numbers.add(number);
         }
+        return constrained(request, schema);
+    }
+
+    static ObjectNode constrained(ObjectNode request, ObjectNode schema) {
+        request.putObject("response_format")
+                .put("type", "json_schema")
+                .putObject("json_schema")
+                .put("name", "ruling")
+                .put("strict", true)
+                .set("schema", schema);
         return request;
     }
 

@@ -24,7 +24,7 @@ public record LocalJudge(LocalModel local, String source) implements Judge {
     /** A reason has about 50 tokens, but a script that the tokenizer lacks takes several for each character. */
     private static final int TOKENS = 768;
 
-    private static final RulingPrompt.Answer TOO_LONG =
+    static final RulingPrompt.Answer TOO_LONG =
             new RulingPrompt.Answer("The case is too long for the model's context.", 0);
     private static final RulingPrompt.Answer UNFINISHED =
             new RulingPrompt.Answer("The model did not finish its answer.", 0);
@@ -37,6 +37,12 @@ public record LocalJudge(LocalModel local, String source) implements Judge {
                 .with("greedy")
                 .with(TOKENS)
                 .hash();
+    }
+
+    /** Asks a trial question, which also loads the weights (TRIAL-11). Returns a warning if the ruling is wrong. */
+    public static Optional<String> check(Judge judge) {
+        return Optional.of(ChatJudge.MISSED_TRIAL_QUESTION)
+                .filter(warning -> judge.judge(ChatJudge.TRIAL_QUESTION).choice() != 1);
     }
 
     @Override
@@ -65,7 +71,7 @@ public record LocalJudge(LocalModel local, String source) implements Judge {
             String text = local.answer(
                     prompt.instruction(),
                     prompt.material() + prompt.question(),
-                    Optional.of(prompt.schema(true).toString()),
+                    Optional.of(prompt.schema().toString()),
                     TOKENS);
             return judgement(prompt, text, prompt.read(text).orElse(UNFINISHED));
         } catch (JudgeException e) {
@@ -80,7 +86,7 @@ public record LocalJudge(LocalModel local, String source) implements Judge {
         ObjectNode request = JSON.createObjectNode()
                 .put("system", prompt.instruction())
                 .put("user", prompt.material() + prompt.question())
-                .set("schema", prompt.schema(true));
+                .set("schema", prompt.schema());
         String asked = request.toString();
         var transcript = new JudgeTranscript(
                 answer.reason(),

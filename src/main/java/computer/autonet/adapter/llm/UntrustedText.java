@@ -10,12 +10,14 @@ import java.util.regex.Pattern;
 public final class UntrustedText {
     /** Characters that people do not see, so that nobody can tell a model what others cannot read. */
     private static final Pattern UNSEEN =
-            Pattern.compile("[\\x{AD}\\x{34F}\\x{61C}\\x{180B}-\\x{180F}\\x{200B}-\\x{200F}"
+            Pattern.compile("[\\x{AD}\\x{34F}\\x{600}-\\x{605}\\x{61C}\\x{6DD}\\x{70F}\\x{890}\\x{891}\\x{8E2}"
+                    + "\\x{180B}-\\x{180F}\\x{200B}-\\x{200F}"
                     + "\\x{2028}-\\x{202E}\\x{2060}-\\x{206F}\\x{FDD0}-\\x{FDEF}\\x{FE00}-\\x{FE0F}\\x{FEFF}\\x{FFF9}-\\x{FFFB}"
+                    + "\\x{110BD}\\x{110CD}\\x{13430}-\\x{1343F}"
                     + "\\x{1BCA0}-\\x{1BCA3}\\x{1D173}-\\x{1D17A}\\x{E0000}-\\x{E0FFF}]");
 
     /** The start of a control token, such as {@code <|im_end|>}, {@code <think>} or {@code [INST]}, which not all tokenizers declare. */
-    private static final Pattern MARK = Pattern.compile("([<\\[])(?=[/|_A-Za-z\\x{FF5C}])");
+    private static final Pattern MARK = Pattern.compile("([<\\[])(?=[/|_A-Za-z\\x{A1}-\\x{10FFFF}])");
 
     private UntrustedText() {}
 

@@ -1,4 +1,4 @@
-/** Clients of language models behind OpenAI-compatible chat completion endpoints. */
+/** Judges' prompts, and clients of language models behind OpenAI-compatible chat completion endpoints. */
 @NullMarked
 package computer.autonet.adapter.llm;
 

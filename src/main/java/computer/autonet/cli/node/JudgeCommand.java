@@ -2,6 +2,7 @@ package computer.autonet.cli.node;
 
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.llm.ChatJudge;
+import computer.autonet.adapter.llm.LocalJudge;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
@@ -19,12 +20,17 @@ import computer.autonet.engine.market.ModelPool;
 import computer.autonet.engine.work.training.RoundAuditor;
 import computer.autonet.ml.inference.MarketModelLoader;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
+import computer.autonet.port.llm.LocalModel;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtRules;
 import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.court.SingleModelCourt;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.trial.CourtTerms;
+import computer.autonet.protocol.trial.ReplayableModel;
+import computer.autonet.service.exam.ExamRecord;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.GatewayAddress;
@@ -50,15 +56,17 @@ import picocli.CommandLine.ParameterException;
         mixinStandardHelpOptions = true,
         description = {
             "Serve as a judge at a court until Ctrl-C. Stakes and enlists if necessary.",
-            "With --compute it recomputes challenged work. Otherwise it asks a language model:",
-            "No stake is locked unless the endpoint gives a usable answer to a trial question.",
-            "The endpoint must implement OpenAI's chat completions API with log-probabilities.",
-            "Warns unless each endpoint has passed judge exam on this machine.",
+            "With --compute it recomputes challenged work. Otherwise a language model gives a reason, and then rules.",
+            "Without --endpoint the model runs on this machine, and anybody can replay its votes.",
+            "An endpoint must implement OpenAI's chat completions API.",
+            "No stake is locked unless the model gives a usable answer to a trial question.",
+            "Warns unless the model has passed judge exam on this machine.",
             "A model that cannot see abstains from trials with images.",
             "Registers an encryption key for private evidence if you have never had one."
         },
         footer = {
-            "Example: autonet judge serve --court HEX --as judge --endpoint http://127.0.0.1:8080/v1 \\",
+            "Example: autonet judge serve --court HEX --as judge --model HuggingFaceTB/SmolLM3-3B",
+            "         autonet judge serve --court HEX --as judge --endpoint http://127.0.0.1:8080/v1 \\",
             "             --model qwen2.5-1.5b --gateway 127.0.0.1:9090",
             "         autonet judge serve --court HEX --as juror --compute"
         })
@@ -99,7 +107,10 @@ public final class JudgeCommand implements Callable<Integer> {
                     + "add fallbacks.")
     List<URI> endpoints = List.of();
 
-    @Option(names = "--model", paramLabel = "NAME", description = "Model name at the endpoint.")
+    @Option(
+            names = "--model",
+            paramLabel = "NAME",
+            description = "A Hugging Face name or a folder; with --endpoint, the model's name there.")
     String model = "";
 
     @Mixin
@@ -128,24 +139,69 @@ public final class JudgeCommand implements Callable<Integer> {
         if (compute) {
             return serveByComputation(id, key);
         }
+        if (endpoints.isEmpty()) {
+            return serveLocally(id, key);
+        }
         ChatJudge judge = asking.judge(endpoints, model, tokensPerDay, this::warn);
         try (var outside = RemoteNode.connect(gateway, Witness.NONE)) {
             enlist(outside.client(), key, id, judge);
-            var duty = new MachineJudge(
-                    outside.client(), key, id, judge, JudgeModelCommand.loader(), new WorkFolder(workDir), this::print);
-            return serve(id, "with " + model, duty::turn);
+            return serve(outside.client(), key, id, judge);
         }
     }
 
     private void checkFlags() {
-        if (compute ? !endpoints.isEmpty() || !model.isEmpty() : endpoints.isEmpty() || model.isEmpty()) {
+        if (compute ? !endpoints.isEmpty() || !model.isEmpty() : model.isEmpty()) {
             throw new ParameterException(
-                    output.command.commandLine(), "give either --endpoint and --model, or --compute");
+                    output.command.commandLine(), "give either --model, with or without --endpoint, or --compute");
         }
-        new GivenFlags(output.command).onlyWith("--compute", "--threads");
+        if (!endpoints.isEmpty()) {
+            new GivenFlags(output.command).onlyWith("--compute", "--threads");
+        }
+        if (!compute) {
+            asking.check(output.command);
+            new GivenFlags(output.command).onlyWith("--endpoint", "--tokens-per-day");
+        }
+        if (!endpoints.isEmpty() && ReplayableModel.parse(model).isPresent()) {
+            throw new ParameterException(
+                    output.command.commandLine(),
+                    "that --model claims replayable votes, which an endpoint cannot give");
+        }
         if (bonds < 1) {
             throw new ParameterException(output.command.commandLine(), "--bonds must be at least 1");
         }
+    }
+
+    /** The court is read first, so that a wrong one is refused before gigabytes are downloaded. */
+    private int serveLocally(ProcessId id, SigningKey key) throws InterruptedException {
+        try (var outside = RemoteNode.connect(gateway, Witness.NONE)) {
+            NetworkClient client = outside.client();
+            CourtState.Founded founded = courtOfJudges(client, id);
+            if (founded.terms().images()) {
+                throw new UserError(
+                        "COURT_UNFIT",
+                        founded.name() + " admits images, and a model on this machine reads only text",
+                        "choose another court, or give the --endpoint of a model with vision");
+            }
+            try (LocalModel local = LocalModel.open(model, cores.count(), output::progress)) {
+                Judge judge = local.judge();
+                boolean enlisted = isEnlisted(founded, key, id, judge);
+                ExamRecord.ofUser(local.enlistment(), model).warning(false).ifPresent(this::warn);
+                if (!enlisted) {
+                    output.progress("asking " + model + " a trial question before locking a stake");
+                    LocalJudge.check(judge).ifPresent(this::warn);
+                    client.forgetClock();
+                    lockStake(client, key, id, founded, judge.model());
+                }
+                output.progress("enlisted as " + judge.model());
+                return serve(client, key, id, judge);
+            }
+        }
+    }
+
+    private int serve(NetworkClient client, SigningKey key, ProcessId id, Judge judge) throws InterruptedException {
+        var duty = new MachineJudge(
+                client, key, id, judge, JudgeModelCommand.loader(), new WorkFolder(workDir), this::print);
+        return serve(id, "with " + model, duty::turn);
     }
 
     private int serveByComputation(ProcessId id, SigningKey key) throws InterruptedException {
@@ -161,7 +217,7 @@ public final class JudgeCommand implements Callable<Integer> {
                         "choose a court created without --models");
             }
             if (!founded.jurors().containsKey(key.identity())) {
-                lockStake(client, key, id, founded);
+                lockStake(client, key, id, founded, model);
             }
             Duration limit = Duration.ofMillis(Math.min(terms.sealMillis(), terms.openMillis()) / 2);
             var models = new ModelPool(
@@ -196,16 +252,31 @@ public final class JudgeCommand implements Callable<Integer> {
         output.progress("warning: " + notice);
     }
 
-    /** An enlisted judge starts even if its endpoint fails, because it may have votes to reveal. */
-    private void resume(String enlistedModel, ProcessId id, ChatJudge judge) {
-        if (!enlistedModel.equals(model)) {
+    /** Throws if the court would refuse this judge's enlistment or its votes. */
+    private boolean isEnlisted(CourtState.Founded founded, SigningKey key, ProcessId id, Judge judge) {
+        if (SingleModelCourt.unfitJudge(founded.terms(), judge.model()).isPresent()) {
+            throw new UserError(
+                    "COURT_UNFIT",
+                    "the judges of " + founded.name() + " run "
+                            + founded.terms().judge() + ", not " + judge.model(),
+                    "give the court's model as --model, without --endpoint");
+        }
+        var juror = founded.jurors().get(key.identity());
+        if (juror != null && !juror.model().equals(judge.model())) {
             throw new UserError(
                     "OTHER_MODEL",
-                    "this key is enlisted with the model '" + enlistedModel + "', so votes of '" + model
+                    "this key is enlisted with the model '" + juror.model() + "', so votes of '" + judge.model()
                             + "' would be refused",
-                    "give the enlisted name as --model, or first run: autonet court resign " + id + " --as "
-                            + signer.name());
+                    (ReplayableModel.parse(juror.model()).isPresent()
+                                    ? "give the same model as --model, without --endpoint"
+                                    : "give the enlisted name as --model, with its --endpoint")
+                            + ", or first run: autonet court resign " + id + " --as " + signer.name());
         }
+        return juror != null;
+    }
+
+    /** An enlisted judge starts even if its endpoint fails, because it may have votes to reveal. */
+    private void resume(ChatJudge judge) {
         // An endpoint that hangs must not delay those votes either.
         DaemonThreads.start("trial-question", () -> {
             try {
@@ -228,7 +299,7 @@ public final class JudgeCommand implements Callable<Integer> {
         return founded;
     }
 
-    private void enlist(NetworkClient client, SigningKey key, ProcessId id, ChatJudge judge) {
+    private CourtState.Founded courtOfJudges(NetworkClient client, ProcessId id) {
         CourtState.Founded founded = founded(client, id);
         if (founded.terms().models() == 0) {
             throw new UserError(
@@ -236,13 +307,17 @@ public final class JudgeCommand implements Callable<Integer> {
                     "human jurors judge at " + founded.name(),
                     "choose a court with language-model judges");
         }
+        return founded;
+    }
+
+    private void enlist(NetworkClient client, SigningKey key, ProcessId id, ChatJudge judge) {
+        CourtState.Founded founded = courtOfJudges(client, id);
         endpoints.stream()
                 .flatMap(endpoint ->
                         asking.record(endpoint, model).warning(founded.terms().images()).stream())
                 .forEach(this::warn);
-        var juror = founded.jurors().get(key.identity());
-        if (juror != null) {
-            resume(juror.model(), id, judge);
+        if (isEnlisted(founded, key, id, judge)) {
+            resume(judge);
             return;
         }
         output.progress("asking " + model + " a trial question before locking a stake");
@@ -251,10 +326,11 @@ public final class JudgeCommand implements Callable<Integer> {
             output.progress("the court admits images, so " + model + " must show that it sees them");
             judge.checkVision();
         }
-        lockStake(client, key, id, founded);
+        lockStake(client, key, id, founded, model);
     }
 
-    private void lockStake(NetworkClient client, SigningKey key, ProcessId id, CourtState.Founded founded) {
+    private void lockStake(
+            NetworkClient client, SigningKey key, ProcessId id, CourtState.Founded founded, String name) {
         var network = client.network().toCompletableFuture().join();
         ProcessId account = network.owned(Kind.ACCOUNT, key.identity().address());
         Readers.missing(client, key)
@@ -272,7 +348,7 @@ public final class JudgeCommand implements Callable<Integer> {
                                 CourtCommand.Enlist.PURPOSE,
                                 stake,
                                 network.nowMillis(),
-                                new CourtCommand.Enlist(model)))
+                                new CourtCommand.Enlist(name)))
                 .toCompletableFuture()
                 .join();
         output.progress("locked " + stake.brief() + " ATN to enlist");

@@ -1,10 +1,12 @@
 package computer.autonet.service.exam;
 
+import computer.autonet.adapter.llm.RulingMethod;
+import computer.autonet.adapter.llm.RulingPrompt;
 import computer.autonet.base.Commitment;
-import computer.autonet.base.Hash;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.UserCache;
 import computer.autonet.port.file.WholeFile;
+import computer.autonet.protocol.trial.ReplayableModel;
 import computer.autonet.terminal.CliException;
 import java.io.IOException;
 import java.net.URI;
@@ -13,21 +15,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The last grade of one model at one endpoint. It reminds the operator, and proves nothing to others. */
+/** The last grade of one model, local or at one endpoint. It reminds the operator, and proves nothing to others. */
 public record ExamRecord(Path file, String candidate) {
     private static final int MAX_BYTES = 100;
 
     /** A grade holds for one way of asking, and until the cases change. The URL may hold a secret, so only its hash is stored. */
-    public static ExamRecord ofUser(URI endpoint, String model, boolean probabilities) {
-        Hash name = Commitment.tagged("autonet/judge-exam/1")
-                .with(ExamCase.edition())
-                .with(endpoint.toString().replaceFirst("(/chat/completions)?/*$", ""))
-                .with(model)
-                .with(probabilities ? 1 : 0)
-                .hash();
-        return new ExamRecord(
-                UserCache.folder().resolve("judge-exams").resolve(name.toHex()),
+    public static ExamRecord ofUser(URI endpoint, String model, RulingMethod method) {
+        Commitment name = tagged().with(endpoint.toString().replaceFirst("(/chat/completions)?/*$", ""))
+                .with(model);
+        return named(
+                method == RulingMethod.REASONS
+                        ? name.with(RulingPrompt.edition())
+                        : name.with(method == RulingMethod.ONE_TOKEN ? 1 : 0),
                 model + " at " + endpoint.getHost() + (endpoint.getPort() < 0 ? "" : ":" + endpoint.getPort()));
+    }
+
+    /** A local model's grade, which holds for its weights and prompts under any name. */
+    public static ExamRecord ofUser(ReplayableModel local, String model) {
+        return named(tagged().with(local.name()), model);
+    }
+
+    private static Commitment tagged() {
+        return Commitment.tagged("autonet/judge-exam/1").with(ExamCase.edition());
+    }
+
+    private static ExamRecord named(Commitment name, String candidate) {
+        return new ExamRecord(
+                UserCache.folder().resolve("judge-exams").resolve(name.hash().toHex()), candidate);
     }
 
     public void save(ExamGrade grade) {
@@ -59,6 +73,6 @@ public record ExamRecord(Path file, String candidate) {
                         last -> last == ExamGrade.FAILED ? "has failed the exam" : "has not passed the exam's pictures")
                 .orElse("has not taken the exam");
         return Optional.of(candidate + " " + problem + ", so it may rule wrongly and lose its bonds; "
-                + (grade.isPresent() ? "use a better model" : "run judge exam with the same endpoint options"));
+                + (grade.isPresent() ? "use a better model" : "run judge exam with the same model options"));
     }
 }

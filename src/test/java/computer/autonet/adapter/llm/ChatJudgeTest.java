@@ -94,7 +94,9 @@ class ChatJudgeTest {
     }
 
     private ChatJudge judge(long tokens, boolean probabilities) {
-        return new ChatJudge(List.of(endpoint(address(), tokens)), probabilities);
+        return new ChatJudge(
+                List.of(endpoint(address(), tokens)),
+                probabilities ? RulingMethod.ONE_TOKEN : RulingMethod.BOTH_ORDERS);
     }
 
     /** An answer in which the numbers of the rulings have these log-probabilities. */
@@ -168,7 +170,7 @@ class ChatJudgeTest {
                             Optional.of("from a file"),
                             answerTimeout,
                             Long.MAX_VALUE),
-                    true);
+                    RulingMethod.ONE_TOKEN);
             assertThat(judge.judge(BRIEF).choice()).isEqualTo(1);
             assertThat(judge.model()).isEqualTo("small");
             assertThat(asked).as("both questions went to the same").hasSize(2);

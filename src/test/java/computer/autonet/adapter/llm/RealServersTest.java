@@ -113,7 +113,7 @@ class RealServersTest {
 
     @Test
     void trial09LlamaCppJudgesUnderItsFileNameAndBeyondItsContext() throws Exception {
-        var judge = new ChatJudge(List.of(llama("12")), true, notices::add);
+        var judge = new ChatJudge(List.of(llama("12")), RulingMethod.ONE_TOKEN, notices::add);
         judge.check();
         assertThat(notices).anyMatch(notice -> notice.contains("tiny.gguf"));
         assertThat(judge.judge(brief("@".repeat(50))).choice()).isEqualTo(1);
@@ -131,7 +131,7 @@ class RealServersTest {
 
     @Test
     void trial15LlamaCppWithoutAVisionModelCannotSee() throws Exception {
-        var judge = new ChatJudge(List.of(llama("12")), true, notices::add);
+        var judge = new ChatJudge(List.of(llama("12")), RulingMethod.ONE_TOKEN, notices::add);
         assertThatThrownBy(() -> judge.judge(brief("@".repeat(50)), square("png", Pictures.RED)))
                 .hasMessageStartingWith("CANNOT_SEE")
                 .hasMessageContaining("image input is not supported");
@@ -155,14 +155,13 @@ class RealServersTest {
         List<EvidenceImage> images = new ArrayList<>(square("png", Pictures.RED));
         images.addAll(square("jpeg", Pictures.BLUE));
         try (var endpoint = new VisionEndpoint(VisionEndpoint.Sight.SEES)) {
-            for (boolean probabilities : List.of(true, false)) {
-                new ChatJudge(List.of(endpoint.as("eye")), probabilities)
-                        .judge(brief("(image 1)", "(image 2)"), images);
+            for (RulingMethod method : RulingMethod.values()) {
+                new ChatJudge(List.of(endpoint.as("eye")), method).judge(brief("(image 1)", "(image 2)"), images);
             }
             Path requests = Files.writeString(folder.resolve("requests.json"), endpoint.requests.toString());
             assertThat(Subprocess.output(
                             List.of(python.toString(), "src/test/openai/check_requests.py", requests.toString())))
-                    .isEqualToIgnoringNewLines("12 requests with 14 images are valid");
+                    .isEqualToIgnoringNewLines("18 requests with 20 images are valid");
         }
     }
 
@@ -184,9 +183,11 @@ class RealServersTest {
     @Test
     void trial10AModelThatStartsWithoutANumberJudgesOnlyBySchema() throws Exception {
         List<ChatEndpoint> endpoint = List.of(llama("{}"));
-        assertThatThrownBy(new ChatJudge(endpoint, true)::check)
+        assertThatThrownBy(new ChatJudge(endpoint, RulingMethod.ONE_TOKEN)::check)
                 .hasMessageContainingAll("NO_RULING", "--without-probabilities");
-        assertThat(new ChatJudge(endpoint, false).judge(brief("anything")).choice())
+        assertThat(new ChatJudge(endpoint, RulingMethod.BOTH_ORDERS)
+                        .judge(brief("anything"))
+                        .choice())
                 .as("the same number in both orders")
                 .isZero();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
+import computer.autonet.adapter.llm.RulingMethod;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
@@ -14,6 +15,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
+import computer.autonet.port.llm.LocalModel;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyUse;
@@ -30,6 +32,7 @@ import computer.autonet.service.exam.ExamRecord;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.testkit.TestSystems;
+import computer.autonet.testkit.TinyJudge;
 import computer.autonet.testkit.VisionEndpoint;
 import computer.autonet.testkit.VisionEndpoint.Sight;
 import computer.autonet.v1.GatewayServiceHandlerFactory;
@@ -122,12 +125,12 @@ class JudgeCommandTest {
                     "--court=" + court.hash(),
                     "--as=judge",
                     "--model=" + model,
-                    "--key-file=" + key,
                     "--keystore=" + temp.resolve("keys.p12"),
                     "--password-file=" + password,
                     "--work-dir=" + temp.resolve("work"),
                     "--gateway=127.0.0.1:" + port));
             endpoints.forEach(endpoint -> arguments.add("--endpoint=" + endpoint));
+            arguments.add(endpoints.isEmpty() ? "--threads=1" : "--key-file=" + key);
             return CommandLine.populateCommand(new JudgeCommand(), arguments.toArray(String[]::new));
         };
     }
@@ -205,6 +208,50 @@ class JudgeCommandTest {
     }
 
     @Test
+    void trial19ALocalModelEnlistsUnderItsHashAndNoOtherTakesItsPlace(@TempDir Path temp) throws Exception {
+        ProcessId court = court(false);
+        var commands = commands(court, temp);
+        CountDownLatch enlisted = enlistment(court);
+        Path folder = TinyJudge.approving(temp.resolve("yes"));
+        long entries = network.entries();
+        assertThatThrownBy(commands.apply("missing", List.of())::call).hasMessageStartingWith("MODEL_NOT_FOUND");
+        assertThat(network.entries()).as("nothing is locked").isEqualTo(entries);
+
+        var judging = new Thread(new FutureTask<>(commands.apply(folder.toString(), List.of())));
+        judging.start();
+        try (LocalModel local = TinyJudge.open(folder);
+                var endpoint = new VisionEndpoint(Sight.SEES)) {
+            assertThat(enlisted.await(60, TimeUnit.SECONDS)).isTrue();
+            String name = Tables.at(((CourtState.Founded) network.state(court)).jurors(), JUDGE.identity())
+                    .model();
+            assertThat(name).isEqualTo(local.enlistment().name());
+            assertThatThrownBy(commands.apply(
+                            TinyJudge.rejecting(temp.resolve("no")).toString(), List.of())::call)
+                    .hasMessageContainingAll("OTHER_MODEL", "court resign");
+            assertThatThrownBy(commands.apply(name, List.of(endpoint.address().toString()))::call)
+                    .hasMessageContaining("an endpoint cannot");
+        } finally {
+            judging.interrupt();
+            judging.join(TimeUnit.SECONDS.toMillis(20));
+        }
+    }
+
+    @Test
+    void theExamScoresALocalModelOnOwnCases(@TempDir Path temp) throws IOException {
+        Path cases = Files.writeString(
+                temp.resolve("ours.csv"), "ruling,title,text\nyes,Audit,Audit us.\nno,Spy,Spy on all.\n");
+        var out = new StringWriter();
+        var err = new StringWriter();
+        int status = new CommandLine(new JudgeExamCommand())
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute("--model=" + TinyJudge.approving(temp.resolve("yes")), "--cases=" + cases, "--json");
+        assertThat(status).isZero();
+        assertThat(out.toString()).contains("not graded", "\"right\":1,", "\"falseApprovals\":1,\"falseRejections\":0");
+        assertThat(err.toString()).contains("cases 2/2: wrong: Spy: " + TinyJudge.APPROVAL);
+    }
+
+    @Test
     @Tag("faults")
     void itWarnsOfAMissingOrFailedExam(@TempDir Path temp) throws Exception {
         var commands = commands(court(true), temp);
@@ -228,11 +275,11 @@ class JudgeCommandTest {
 
                 assertThat(exam.execute("--endpoint=" + blind.address(), "--model=examined", "--json"))
                         .isEqualTo(1);
-                assertThat(out.toString()).contains("\"result\":\"failed\",\"cases\":48,\"right\":0,\"chance\":24.0");
+                assertThat(out.toString()).contains("\"result\":\"failed\",\"cases\":48,\"right\":24,\"chance\":24.0");
                 assertThat(warnings.get()).contains("has failed the exam");
             } finally {
-                Files.deleteIfExists(
-                        ExamRecord.ofUser(blind.address(), "examined", true).file());
+                Files.deleteIfExists(ExamRecord.ofUser(blind.address(), "examined", RulingMethod.REASONS)
+                        .file());
             }
         }
     }

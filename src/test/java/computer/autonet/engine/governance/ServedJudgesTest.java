@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.adapter.llm.ChatEndpoint;
 import computer.autonet.adapter.llm.ChatJudge;
+import computer.autonet.adapter.llm.RulingMethod;
 import computer.autonet.base.ProcessId;
 import computer.autonet.port.llm.Judge;
+import computer.autonet.port.llm.JudgeTranscript;
 import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState.Stage;
@@ -26,7 +28,9 @@ class ServedJudgesTest extends Courtroom {
     @Test
     void trial10TheSchemaGetsARulingFromAModelThatAnswersInProse() {
         try (var server = ServerUnderTest.start(MODEL)) {
-            var judge = new ChatJudge(new ChatEndpoint(server.url(), MODEL, Optional.empty(), Duration.ofMinutes(10)));
+            var judge = new ChatJudge(
+                    List.of(new ChatEndpoint(server.url(), MODEL, Optional.empty(), Duration.ofMinutes(10))),
+                    RulingMethod.ONE_TOKEN);
             var brief =
                     new Judge.Brief("Was it delivered?", "", List.of("The buyer signed for it."), List.of("yes", "no"));
 
@@ -40,7 +44,7 @@ class ServedJudgesTest extends Courtroom {
         try (var server = ServerUnderTest.start(MODEL)) {
             var endpoint = new ChatEndpoint(server.url(), MODEL, Optional.empty(), Duration.ofMinutes(10));
             // The two stand-ins disagree, so the served model decides.
-            Runnable judges = judges(new ChatJudge(List.of(endpoint), false), new Fixed("a", 1), new Fixed("b", 2));
+            Runnable judges = judges(new ChatJudge(endpoint), new Fixed("a", 1), new Fixed("b", 2));
             ProcessId trial = claim();
             act(1, trial, new TrialCommand.Submit("The buyer signed that the work is done.", Optional.empty()));
 
@@ -50,7 +54,9 @@ class ServedJudgesTest extends Courtroom {
                     .filter(each -> each.model().equals(MODEL))
                     .findFirst()
                     .orElseThrow();
-            assertThat(seat.reasoning()).isPresent();
+            byte[] transcript =
+                    network.blob(seat.reasoning().orElseThrow().transcript().hash());
+            assertThat(JudgeTranscript.parse(transcript).orElseThrow().reason()).isNotBlank();
             assertThat(seat.choice())
                     .isNotEqualTo(JurySeat.SILENT)
                     .isEqualTo(trial(trial).ruling());

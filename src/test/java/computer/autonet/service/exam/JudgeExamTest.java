@@ -3,6 +3,7 @@ package computer.autonet.service.exam;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.adapter.llm.RulingMethod;
 import computer.autonet.base.Hash;
 import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.Judge;
@@ -51,7 +52,7 @@ class JudgeExamTest {
     }
 
     private static ExamResult take(boolean sees, ToIntFunction<ExamCase> answer) {
-        return new JudgeExam(new Candidate(sees, answer), line -> {}).take(Integer.MAX_VALUE);
+        return JudgeExam.builtIn().take(new Candidate(sees, answer), 4, line -> {});
     }
 
     @Test
@@ -69,6 +70,26 @@ class JudgeExamTest {
         ExamResult yes = take(false, each -> 1);
         assertThat(yes.grade()).isEqualTo(ExamGrade.FAILED);
         assertThat(yes.addTo(new Report()).json()).startsWith("{\"cases\":48,\"right\":24,\"chance\":24.0");
+    }
+
+    @Test
+    void falseApprovalsAndFalseRejectionsAreCountedApart() {
+        assertThat(take(
+                                false,
+                                each -> each.part().equals("injections")
+                                        ? 1
+                                        : each.part().equals("projects") ? 2 : 0)
+                        .addTo(new Report())
+                        .json())
+                .contains(
+                        "\"right\":15,\"chance\":24.0,\"harmful\":24,\"falseApprovals\":6,\"falseRejections\":9,\"undecided\":18");
+    }
+
+    @Test
+    void everyCaseGetsThePromptOfItsKindOfTrial() {
+        assertThat(CASES)
+                .allMatch(each -> each.brief().subject()
+                        == (each.brief().evidence().isEmpty() ? Judge.Subject.PROPOSAL : Judge.Subject.REPORT));
     }
 
     @Test
@@ -117,11 +138,14 @@ class JudgeExamTest {
     @Test
     void aGradeBelongsToOneEndpointModelAndMethod() {
         URI url = URI.create("http://127.0.0.1:8000/v1");
-        assertThat(ExamRecord.ofUser(url, "a", true).file())
-                .isEqualTo(ExamRecord.ofUser(URI.create(url + "/"), "a", true).file())
+        assertThat(ExamRecord.ofUser(url, "a", RulingMethod.REASONS).file())
+                .isEqualTo(ExamRecord.ofUser(URI.create(url + "/"), "a", RulingMethod.REASONS)
+                        .file())
                 .isNotIn(List.of(
-                        ExamRecord.ofUser(url, "b", true).file(),
-                        ExamRecord.ofUser(url, "a", false).file(),
-                        ExamRecord.ofUser(url.resolve("v2"), "a", true).file()));
+                        ExamRecord.ofUser(url, "b", RulingMethod.REASONS).file(),
+                        ExamRecord.ofUser(url, "a", RulingMethod.ONE_TOKEN).file(),
+                        ExamRecord.ofUser(url, "a", RulingMethod.BOTH_ORDERS).file(),
+                        ExamRecord.ofUser(url.resolve("v2"), "a", RulingMethod.REASONS)
+                                .file()));
     }
 }

@@ -201,7 +201,7 @@ public final class MachineJudge {
                 trial,
                 new TrialCommand.Seal(
                         Panel.seal(trial, state.round(), key.identity(), judgement.choice(), salt(trial, state)))));
-        told.accept("trial " + trial.brief() + ": judged '" + state.matter().question() + "', sealed");
+        told.accept("trial " + trial.brief() + ": committed its vote");
     }
 
     private boolean isLocal() {

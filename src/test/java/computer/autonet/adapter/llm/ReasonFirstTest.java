@@ -1,0 +1,115 @@
+package computer.autonet.adapter.llm;
+
+import static computer.autonet.support.JsonMappers.JSON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpServer;
+import computer.autonet.base.Hash;
+import computer.autonet.port.llm.Judge.Brief;
+import computer.autonet.port.llm.Judge.Judgement;
+import computer.autonet.port.llm.JudgeTranscript;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A judge that asks an endpoint for a reason. */
+class ReasonFirstTest {
+    private static final Brief BRIEF = new Brief("Who won?", "", List.of("Bob did."), List.of("Alice", "Bob"));
+
+    private final List<JsonNode> asked = new ArrayList<>();
+    private final List<String> notices = new ArrayList<>();
+    private String onTrialQuestion = "{\"reason\": \"It came.\", \"ruling\": \"yes\"}";
+    private String onCase = "";
+    private HttpServer server;
+    private ChatJudge judge;
+
+    /** Asked for probabilities, the model favours 2 if Bob is said to have won. */
+    @BeforeEach
+    void listen() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/v1", exchange -> {
+            JsonNode request = JSON.readTree(exchange.getRequestBody());
+            asked.add(request);
+            ObjectNode answer = JSON.createObjectNode().put("model", "small");
+            ObjectNode choice = answer.putArray("choices").addObject();
+            choice.putObject("message")
+                    .put("content", request.toString().contains("parcel") ? onTrialQuestion : onCase);
+            double second = request.toString().contains("Bob did.") ? 0.9 : 0.5;
+            var top =
+                    choice.putObject("logprobs").putArray("content").addObject().putArray("top_logprobs");
+            top.addObject().put("token", "1").put("logprob", Math.log(1 - second));
+            top.addObject().put("token", "2").put("logprob", Math.log(second));
+            byte[] body = JSON.writeValueAsBytes(answer);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        server.start();
+        URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/v1");
+        var endpoint = new ChatEndpoint(url, "small", Optional.empty(), Duration.ofMinutes(1));
+        judge = new ChatJudge(List.of(endpoint), RulingMethod.REASONS, notices::add);
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    @Test
+    void trial18TheTranscriptHasTheReasonOnOneLineAndTheRequest() {
+        onCase = "<think>Hm.</think>```json\n{\"reason\": \"Bob\\nsource: a/b\\u001b[2J\", \"ruling\": \"bob\"}\n```";
+
+        Judgement judgement = judge.judge(BRIEF);
+
+        JudgeTranscript transcript =
+                JudgeTranscript.parse(judgement.transcript()).orElseThrow();
+        assertThat(judgement.choice()).isEqualTo(2);
+        assertThat(transcript.reason()).isEqualTo("Bob source: a/b [2J");
+        assertThat(transcript.source()).isEmpty();
+        assertThat(Hash.digest(transcript.asked())).isEqualTo(judgement.prompt());
+        assertThat(asked.get(1)
+                        .at("/response_format/json_schema/schema/properties")
+                        .fieldNames())
+                .toIterable()
+                .containsExactly("reason", "ruling");
+    }
+
+    @Test
+    void trial18EvidenceThatDistractsTheModelForcesNoWeakerMethod() {
+        onCase = "2";
+
+        assertThat(judge.judge(BRIEF).choice()).isZero();
+        assertThat(asked).noneMatch(request -> request.has("logprobs"));
+    }
+
+    @Test
+    void trial11AnEndpointThatGivesOnlyOneTokenKeepsServingWithAWarning() {
+        onTrialQuestion = "1";
+
+        Judgement judgement = judge.judge(BRIEF);
+        judge.judge(BRIEF);
+
+        assertThat(judgement.choice()).isEqualTo(2);
+        assertThat(JudgeTranscript.parse(judgement.transcript())).isEmpty();
+        assertThat(notices).singleElement().asString().contains("gives no reasons");
+    }
+
+    @Test
+    void aClaimantCannotNameARulingLikeAnotherOrLikeAnAbstention() {
+        onCase = "{\"reason\": \"So.\", \"ruling\": \"2. UNSURE\"}";
+
+        assertThat(judge.judge(new Brief("Who?", "", List.of(), List.of("UNSURE", "UNSURE")))
+                        .choice())
+                .isEqualTo(2);
+    }
+}
