@@ -385,6 +385,7 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
             sitting.pay(fund.owner(), fund.lock(), payments);
             sitting.release(fund);
         }
+        dues = AbsentJurors.settle(votes, dues, sitting, context);
         List<Payment> forfeit = dues.forfeit(docket, terms(), context.genesis().treasury());
         dues.losers()
                 .forEach(loser -> sitting.pay(
