@@ -1,27 +1,26 @@
 package computer.autonet.client;
 
 import com.google.protobuf.Message;
-import computer.autonet.base.Bytes;
 import computer.autonet.base.Kind;
 import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
-import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.protocol.court.CourtEvent;
 import computer.autonet.protocol.court.CourtRules;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.Docket;
+import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 /** Lists all trials of a court. Archived ones (COURT-10) come from its log, of which each entry is read once. */
 final class CourtDockets {
     private static final int PAGE_ROWS = 1_000;
-    private static final int PAGE_BYTES = 1 << 20;
     private static final int MAX_COURTS = 64;
 
     /** The state before a slot, had no trial been archived. */
@@ -29,8 +28,21 @@ final class CourtDockets {
 
     private final Map<ProcessId, History> histories = Collections.synchronizedMap(new LruMap<>(MAX_COURTS));
 
+    private final RecentDockets recent = new RecentDockets();
+
     /** By number. Blocks. */
     List<Docket> all(NetworkClient client, ProcessId court, ReadDeadline deadline) {
+        return list(client, court, deadline, endSlot -> logged(client, court, endSlot, deadline));
+    }
+
+    /** At least those that were opened since a project's creation. An archived one is not marked as over. */
+    List<Docket> since(ProcessId project, NetworkClient client, ProcessId court, ReadDeadline deadline) {
+        return list(client, court, deadline, endSlot -> recent.since(project, client, court, endSlot, deadline));
+    }
+
+    /** @param archived reads the log up to a slot */
+    private static List<Docket> list(
+            NetworkClient client, ProcessId court, ReadDeadline deadline, LongFunction<Map<Long, Docket>> archived) {
         Map<Long, Docket> all = new TreeMap<>();
         long firstSlot = -1;
         while (true) {
@@ -42,7 +54,7 @@ final class CourtDockets {
             all.putAll(page.trials());
             // Rows that were archived between two requests can move the rest out of the next page.
             if (page.trials().isEmpty() ? seen.nextSlot() != firstSlot : page.trialCount() > all.size()) {
-                logged(client, court, seen.nextSlot(), deadline).forEach(all::putIfAbsent);
+                archived.apply(seen.nextSlot()).forEach(all::putIfAbsent);
                 break;
             }
             if (page.trials().size() < PAGE_ROWS) {
@@ -57,14 +69,10 @@ final class CourtDockets {
         CourtState initial = new CourtRules().initial(court, deadline.await(client.genesis()));
         History history = histories.getOrDefault(court, new History(0, initial));
         while (history.nextSlot() < endSlot) {
-            List<Bytes> entries = deadline.await(client.stored(court, history.nextSlot(), PAGE_ROWS, PAGE_BYTES));
-            if (entries.isEmpty()) {
-                throw new IllegalStateException(
-                        "the log of " + court.brief() + " ends before its state; ask another node");
-            }
+            List<Draft> entries = RecentDockets.page(client, court, history.nextSlot(), PAGE_ROWS, deadline);
             CourtState state = history.state();
-            for (Bytes stored : entries) {
-                for (Event event : EntryCodec.read(court, stored).draft().events()) {
+            for (Draft entry : entries) {
+                for (Event event : entry.events()) {
                     if (!(event instanceof CourtEvent.Archived)) {
                         state = new CourtRules().evolve(state, (CourtEvent) event);
                     }

@@ -64,7 +64,7 @@ public record ProjectReviews(NetworkClient client, ProcessId court) {
     public Optional<String> objection(ProcessId id, ProjectState.Founded project) {
         String form = claim(id, project, "").text();
         var unlimited = new ReadDeadline(client.timer(), ReadDeadline.NEVER);
-        List<TrialState.Opened> reviews = dockets(unlimited).stream()
+        List<TrialState.Opened> reviews = client.dockets.since(id, client, court, unlimited).stream()
                 .flatMap(docket -> review(docket, id, project, form, unlimited).stream())
                 .toList();
         if (reviews.isEmpty()) {

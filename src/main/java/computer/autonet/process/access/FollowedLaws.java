@@ -7,12 +7,16 @@ import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.UnknownVersionException;
+import computer.autonet.process.host.HostSettings;
+import computer.autonet.process.host.StoredState;
 import computer.autonet.protocol.constitution.ConstitutionEvent;
+import computer.autonet.protocol.constitution.ConstitutionState;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.process.ProcessState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,8 +25,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
@@ -39,6 +45,9 @@ public final class FollowedLaws implements Supplier<LawSchedule> {
 
     /** After this time without an answer the journal is asked again. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    /** After this time without a snapshot, the whole log is read. */
+    private static final Duration SNAPSHOT_PATIENCE = Duration.ofSeconds(10);
 
     private static final Duration RAREST_READ = Duration.ofMinutes(1);
 
@@ -59,6 +68,9 @@ public final class FollowedLaws implements Supplier<LawSchedule> {
             return fromMillis - LEAD.toMillis();
         }
     }
+
+    /** The laws that a snapshot holds, and the first record after its last entry. */
+    private record Start(SortedMap<Long, Law> enacted, long nextSequence) {}
 
     private final ActorSystem<?> system;
     private final ReadLog log;
@@ -165,6 +177,46 @@ public final class FollowedLaws implements Supplier<LawSchedule> {
     /** One after the other: the entries that are new, and then what follows from all. */
     private CompletionStage<?> read() {
         long began = clock.millis();
+        return skipToSnapshot().thenCompose(skipped -> readEntries(began));
+    }
+
+    /** LAW-06: every review and report adds an entry, so the first read must not start at the beginning. */
+    private CompletionStage<Void> skipToSnapshot() {
+        if (nextSequence > 0 || known.knownUntilMillis() > 0) {
+            return CompletableFuture.completedStage(null);
+        }
+        var settings = HostSettings.from(system.settings().config());
+        // A shorter log has no snapshot, and nodes that start a new database together should not all create its table.
+        return log.hasRecord(constitution, settings.snapshotEvery())
+                .thenCompose(isLong -> isLong
+                        ? StoredState.load(system, settings, constitution, SNAPSHOT_PATIENCE)
+                        : CompletableFuture.completedStage(Optional.<ProcessState<?>>empty()))
+                .thenCompose(stored -> stored.map(this::placeAfter)
+                        .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())))
+                .toCompletableFuture()
+                .orTimeout(SNAPSHOT_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                .handle((start, failure) -> {
+                    if (failure != null) {
+                        LOG.debug("the constitution's snapshot is unusable, so its whole log is read", failure);
+                    } else if (start.isPresent()) {
+                        enacted.putAll(start.get().enacted());
+                        nextSequence = start.get().nextSequence();
+                    }
+                    return null;
+                });
+    }
+
+    /** Empty unless the journal has the snapshot's last entry. */
+    private CompletionStage<Optional<Start>> placeAfter(ProcessState<?> snapshot) {
+        return log.entry(constitution, snapshot.nextSlot() - 1)
+                .thenApply(found -> found.filter(last -> EntryCodec.read(constitution, last.stored())
+                                .hash()
+                                .equals(snapshot.head()))
+                        .map(last ->
+                                new Start(((ConstitutionState) snapshot.domain()).enacted(), last.sequence() + 1)));
+    }
+
+    private CompletionStage<Void> readEntries(long began) {
         return log.entries(constitution, nextSequence)
                 .completionTimeout(PATIENCE)
                 .runForeach(

@@ -148,8 +148,13 @@ final class ReadLog {
 
     /** Whether anything was ever recorded of a process: events are never deleted, so then there is a first one. */
     CompletionStage<Boolean> hasEvents(ProcessId id) {
+        return hasRecord(id, 1);
+    }
+
+    /** Whether the log has reached this sequence number. */
+    CompletionStage<Boolean> hasRecord(ProcessId id, long sequence) {
         try {
-            return events.currentEventsByPersistenceId(persistenceId(id), 1, 1)
+            return events.currentEventsByPersistenceId(persistenceId(id), sequence, sequence)
                     .mapError(Exception.class, Unanswered::new)
                     .runWith(Sink.headOption(), system)
                     .thenApply(Optional::isPresent);

@@ -1,11 +1,22 @@
 package computer.autonet.process.pekko;
 
+import com.typesafe.config.ConfigFactory;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ReceiveTimeout;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.ShardCoordinator$RebalanceWorker$ShardRegionTerminated;
+import org.apache.pekko.pattern.Patterns;
+import org.apache.pekko.persistence.Persistence;
+import org.apache.pekko.persistence.SelectedSnapshot;
+import org.apache.pekko.persistence.SnapshotProtocol;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import scala.jdk.javaapi.OptionConverters;
 
 /**
  * The actor paths, messages and log texts of Pekko that Autonet relies on although they are not public API. A message to a path that
@@ -47,6 +58,25 @@ public final class PekkoInternals {
     /** Lets a terminating system end without waiting for its connections to close. */
     public static void abandonConnections(ActorSystem<?> system) {
         tell(system, REMOTING_TERMINATOR, Done.getInstance());
+    }
+
+    /**
+     * The newest snapshot of a persistence id. Pekko's public API gives it only to the actor that also writes that log.
+     *
+     * @param store the plugin; empty for the default one
+     */
+    public static CompletionStage<Optional<Object>> loadSnapshot(
+            ActorSystem<?> system, String store, String persistenceId, Duration patience) {
+        var request =
+                new SnapshotProtocol.LoadSnapshot(persistenceId, SnapshotSelectionCriteria.latest(), Long.MAX_VALUE);
+        return Patterns.ask(Persistence.get(system).snapshotStoreFor(store, ConfigFactory.empty()), request, patience)
+                .thenApply(answer -> {
+                    if (answer instanceof SnapshotProtocol.LoadSnapshotFailed failed) {
+                        throw new CompletionException(failed.cause());
+                    }
+                    return OptionConverters.toJava(((SnapshotProtocol.LoadSnapshotResult) answer).snapshot())
+                            .map(SelectedSnapshot::snapshot);
+                });
     }
 
     private static void tell(ActorSystem<?> system, String path, Object message) {
