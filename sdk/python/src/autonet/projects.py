@@ -1,6 +1,8 @@
 """Training projects and their models."""
 
 from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from datetime import UTC, datetime
 from typing import Self
 
 from .client import Client
@@ -8,7 +10,31 @@ from .errors import AutonetError
 from .ids import with_kind
 from .models import DownloadedModel, download
 from .v1 import gateway_pb2 as api
+from .v1 import project_status_pb2 as status
 from .v1.project_pb2 import ProjectEvent, ProjectState, RoundSummary
+
+
+@dataclass(frozen=True)
+class OpenReport:
+    """A trial that can ban a project. `answer_by` and `answer_command` are None once the time to answer is over."""
+
+    trial: str
+    answered: bool
+    answer_by: datetime | None
+    answer_command: str | None
+
+
+def _open_report(report: status.OpenReport) -> OpenReport:
+    trial = f"trial:{report.trial.hash.hex()}"
+    if not report.answer_until_millis:
+        return OpenReport(trial, report.answered, None, None)
+    command = (
+        f"proposal create dao:{report.organisation.hash.hex()} --title Answer --answer {trial} --text"
+        if report.HasField("organisation")
+        else f"jury evidence {trial}"
+    )
+    answer_by = datetime.fromtimestamp(report.answer_until_millis // 1000, UTC)
+    return OpenReport(trial, report.answered, answer_by, f'autonet {command} "YOUR ANSWER"')
 
 
 class Project:
@@ -36,6 +62,14 @@ class Project:
         if not state.HasField("founded"):
             raise AutonetError("NO_SUCH_PROCESS", f"there is no {self.id}; check the id")
         return state.founded
+
+    def reports(self) -> list[OpenReport]:
+        """The newest 10 open reports, as the gateway states them. After a ban, `state().banned_by` is set instead."""
+        request = status.ListProjectsRequest(projects=[self._process])
+        listed = self._gateway.call(request, status.ListProjectsResponse)
+        if listed.partial:
+            raise AutonetError("UNAVAILABLE", "the node cannot list every report yet; try again")
+        return [_open_report(report) for summary in listed.projects for report in summary.open_reports]
 
     def rounds(self) -> Iterator[RoundSummary]:
         """Yields past and future attempts until the project completes. A failed attempt has no `model`."""

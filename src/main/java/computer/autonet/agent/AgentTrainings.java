@@ -168,6 +168,9 @@ public final class AgentTrainings implements AutoCloseable {
                     "note",
                     "an earlier release started this training; if its files have changed since, train with another out");
         }
+        if (done.has("warnings")) {
+            status.set("warnings", done.get("warnings"));
+        }
         return status.set("result", done.get("result"));
     }
 
@@ -211,6 +214,10 @@ public final class AgentTrainings implements AutoCloseable {
         final Thread thread;
         volatile boolean stopped;
         private final Deque<String> lines = new ArrayDeque<>();
+
+        /** Kept apart from the log, so that later rounds cannot push out a report that the owner must answer. */
+        private final Deque<String> warnings = new ArrayDeque<>();
+
         private Progress.Status status = new Progress.Status("starting");
 
         Running(Path out, Order order, Work work) throws IOException {
@@ -232,7 +239,7 @@ public final class AgentTrainings implements AutoCloseable {
 
         private Path save(ObjectNode done, TrainResult result) throws IOException {
             Path file = resultFile(out);
-            done.set("result", JSON.readTree(result.json()));
+            withWarnings(done).set("result", JSON.readTree(result.json()));
             WholeFile.replacePrivate(file, ByteBuffer.wrap(JSON.writeValueAsBytes(done)));
             return file;
         }
@@ -259,17 +266,28 @@ public final class AgentTrainings implements AutoCloseable {
             if (event instanceof Progress.Status current) {
                 status = current;
             } else {
-                lines.add(event.text());
-                if (lines.size() > KEPT_LINES) {
-                    lines.remove();
-                }
+                keep(lines, event.text());
             }
+            if (event instanceof Progress.Warning warning && !warnings.contains(warning.message())) {
+                keep(warnings, warning.message());
+            }
+        }
+
+        private static void keep(Deque<String> latest, String line) {
+            latest.add(line);
+            if (latest.size() > KEPT_LINES) {
+                latest.remove();
+            }
+        }
+
+        private synchronized ObjectNode withWarnings(ObjectNode json) {
+            return warnings.isEmpty() ? json : json.set("warnings", JSON.valueToTree(warnings));
         }
 
         synchronized JsonNode progress(String state) {
             ObjectNode progress = JSON.createObjectNode().put("state", state).put("activity", status.text());
             status.timeLeft().ifPresent(left -> progress.put("secondsLeft", left.toSeconds()));
-            return progress.set("log", JSON.valueToTree(lines));
+            return withWarnings(progress).set("log", JSON.valueToTree(lines));
         }
     }
 }

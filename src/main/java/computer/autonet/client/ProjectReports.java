@@ -18,6 +18,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.protocol.trial.ReportedProject;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -98,7 +99,12 @@ public record ProjectReports(NetworkClient client) {
 
     /** Those of one project. */
     public List<JuryDuty.Case> open(ProcessId project) {
-        return matching(report -> report.project().equals(project));
+        return open(List.of(project));
+    }
+
+    /** Those of several projects, with one read of the court. */
+    public List<JuryDuty.Case> open(Collection<ProcessId> projects) {
+        return matching(report -> projects.contains(report.project()));
     }
 
     private List<JuryDuty.Case> matching(Predicate<ReportedProject> wanted) {

@@ -30,6 +30,7 @@ public final class ConsoleApi {
     private final InstantSource clock;
     private final ProjectSummaries summaries;
     private final ProjectIndex projects;
+    private final OpenReports reports;
     private final MarketIndex markets;
     private final AccountEarnings earnings;
     private final Stakes stakes;
@@ -51,6 +52,7 @@ public final class ConsoleApi {
         this.clock = clock;
         this.summaries = new ProjectSummaries(queries, log, materializer);
         this.projects = new ProjectIndex(log, summaries, law, materializer);
+        this.reports = new OpenReports(genesis, queries, materializer);
         this.markets = new MarketIndex(log, clock, materializer);
         this.earnings = new AccountEarnings(genesis, log, materializer);
         this.stakes = new Stakes(queries, log, materializer);
@@ -61,7 +63,11 @@ public final class ConsoleApi {
     }
 
     public CompletionStage<ListProjectsResponse> listProjects(ListProjectsRequest request) {
-        return projects.list(request);
+        return projects.list(request)
+                .thenCompose(page -> reports.addTo(page)
+                        // The index answers even while the court's host is away.
+                        .exceptionally(
+                                failure -> page.toBuilder().setPartial(true).build()));
     }
 
     MarketIndex markets() {
@@ -73,7 +79,9 @@ public final class ConsoleApi {
     }
 
     public CompletionStage<GetProjectStatusResponse> getProjectStatus(GetProjectStatusRequest request) {
-        return summaries.status(Queries.idOf(Kind.PROJECT, request.getProject()), law.get(), clock);
+        return summaries
+                .status(Queries.idOf(Kind.PROJECT, request.getProject()), law.get(), clock)
+                .thenCompose(reports::addTo);
     }
 
     public CompletionStage<GetModelAccessResponse> getModelAccess(GetModelAccessRequest request) {

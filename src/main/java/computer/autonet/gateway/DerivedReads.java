@@ -32,6 +32,7 @@ public final class DerivedReads {
 
     private final Materializer materializer;
     private final ProjectSummaries summaries;
+    private final OpenReports reports;
     private final AccountEarnings earnings;
     private final Stakes stakes;
     private final ResultModels results;
@@ -41,6 +42,7 @@ public final class DerivedReads {
         var queries = new Queries(log, genesis.networkId());
         this.materializer = materializer;
         this.summaries = new ProjectSummaries(queries, log, materializer);
+        this.reports = new OpenReports(genesis, queries, materializer);
         this.earnings = new AccountEarnings(genesis, log, materializer);
         this.stakes = new Stakes(queries, log, materializer);
         this.results = new ResultModels(queries, blobs);
@@ -57,7 +59,9 @@ public final class DerivedReads {
 
     public CompletionStage<GetProjectStatusResponse> getProjectStatus(
             GetProjectStatusRequest request, Law law, InstantSource clock) {
-        return summaries.status(Queries.idOf(Kind.PROJECT, request.getProject()), law, clock);
+        return summaries
+                .status(Queries.idOf(Kind.PROJECT, request.getProject()), law, clock)
+                .thenCompose(reports::addTo);
     }
 
     /** Recomputes a gateway's rows, and drops those without a state. Creation times and sums paid stay: each would cost a whole log. */
@@ -71,7 +75,8 @@ public final class DerivedReads {
                         .addAllProjects(rows)
                         .setRows(listed.getRows() - listed.getProjectsCount() + rows.size())
                         .setPartial(listed.getPartial() || rows.size() < listed.getProjectsCount())
-                        .build());
+                        .build())
+                .thenCompose(reports::addTo);
     }
 
     private CompletionStage<List<ProjectSummary>> recompute(ProjectSummary row, Law law) {

@@ -29,7 +29,13 @@ public final class ProjectClosing {
                 .with(
                         "effect",
                         effect(state) + (funded ? "" : "; it has not reached the project yet, so close again later"))
-                .with("result round", Optional.of(state.ranking().best()).filter(round -> round > 0));
+                .with("result round", Optional.of(state.ranking().best()).filter(round -> round > 0))
+                .with("banned by", state.bannedBy())
+                .with(
+                        "open reports",
+                        ReportNotice.open(live, id, state).stream()
+                                .map(ReportNotice::row)
+                                .toList());
     }
 
     /** A new project's budget arrives a moment after its creation (PROJ-19), and would miss the refund. */

@@ -7,7 +7,6 @@ import computer.autonet.cli.governance.ModelReviewReport;
 import computer.autonet.cli.storage.FileTransfer;
 import computer.autonet.client.BlobCipher;
 import computer.autonet.client.ProjectCiphers;
-import computer.autonet.client.Risk;
 import computer.autonet.codec.Ids;
 import computer.autonet.port.training.Metric;
 import computer.autonet.protocol.law.Law;
@@ -21,6 +20,7 @@ import computer.autonet.terminal.OutputFile;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Report;
+import computer.autonet.terminal.ReportNotice;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.ListModelsRequest;
 import computer.autonet.v1.Model;
@@ -81,7 +81,7 @@ public final class ModelCommands implements Runnable {
                                     .setProject(Ids.toProto(id))
                                     .build()))
                     .getModelsList();
-            warnIfBanned(session, id, output);
+            warnIfReported(session, id, output);
             Optional<Integer> result = models.stream()
                     .filter(model -> model.getRank() == 1)
                     .map(Model::getRound)
@@ -279,17 +279,12 @@ public final class ModelCommands implements Runnable {
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(Kind.PROJECT, project);
             Model model = RemoteModel.published(session, id, round);
-            warnIfBanned(session, id, output);
+            warnIfReported(session, id, output);
             return model;
         }
     }
 
-    private static void warnIfBanned(Session session, ProcessId project, OutputOptions output) {
-        session.live()
-                .accept(Risk.DISPLAY)
-                .project(project)
-                .bannedBy()
-                .ifPresent(
-                        trial -> output.progress("warning: the constitution's court banned this project in " + trial));
+    private static void warnIfReported(Session session, ProcessId project, OutputOptions output) {
+        ReportNotice.warnings(session, project).forEach(text -> output.progress("warning: " + text));
     }
 }

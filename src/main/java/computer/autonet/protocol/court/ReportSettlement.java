@@ -57,10 +57,8 @@ record ReportSettlement(Docket docket, CourtCommand.Settle votes, CourtTerms ter
         if (!isFair() || votes.ruling() == 0) {
             return Stream.empty();
         }
-        int majority = panel.ruling(UPHELD, 0);
         return panel.seats().stream()
-                .filter(seat -> seat.choice() != JurySeat.SILENT && seat.choice() != votes.ruling())
-                .filter(seat -> majority == 0 || seat.choice() == majority)
+                .filter(seat -> panel.isOverruled(seat, votes.ruling(), UPHELD))
                 .map(JurySeat::juror);
     }
 

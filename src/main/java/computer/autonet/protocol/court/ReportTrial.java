@@ -5,7 +5,6 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.Backing;
-import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.constitution.Citation;
 import computer.autonet.protocol.constitution.ConstitutionCommand;
 import computer.autonet.protocol.genesis.Genesis;
@@ -18,9 +17,9 @@ import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.trial.CourtTerms;
-import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.Matter;
 import computer.autonet.protocol.trial.ReportedProject;
+import computer.autonet.protocol.trial.TrialState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -216,47 +215,14 @@ public final class ReportTrial {
                         "have the guardians name jurors: court create --juror ADDRESS, then law propose --court ID"));
     }
 
-    /** REPORT-05, REPORT-06: takes the bond, pays the named jurors and passes on a ban. The funds must not be released yet. */
-    static void settle(Docket docket, CourtCommand.Settle votes, CourtTransition sitting, Context context) {
-        ReportedProject report = docket.report().orElseThrow();
-        CourtTerms terms = sitting.state().terms();
-        Fund reporter = docket.funds().get(0);
-        boolean dismissed = votes.ruling() == ReportedProject.DISMISSED;
-        if (dismissed) {
-            sitting.pay(
-                    reporter.owner(),
-                    reporter.lock(),
-                    List.of(new Payment(context.genesis().treasury().address(), report.bond())));
-        } else if (votes.ruling() == ReportedProject.UPHELD) {
-            sitting.tellConstitution(new ConstitutionCommand.Ban(report.project(), docket.trial()));
-        }
-        List<Identity> paid = votes.panels().stream()
-                .filter(report::isLast)
-                .flatMap(panel -> panel.seats().stream())
-                .filter(seat -> seat.choice() != JurySeat.SILENT)
-                .map(JurySeat::juror)
-                .toList();
-        // A second fund alone proves no appeal: the trial's refusal of it can still be on its way.
-        boolean appealed =
-                votes.panels().size() > 1 && report.ruling(votes.panels().get(0), terms) == ReportedProject.DISMISSED;
-        Fund payer = appealed ? docket.funds().get(1) : reporter;
-        sitting.pay(
-                payer.owner(),
-                payer.lock(),
-                paid.stream()
-                        .map(juror -> new Payment(juror.address(), terms.fee()))
-                        .toList());
-        sitting.record(new CourtEvent.ReportEnded(paid, dismissed));
+    /** Until when the owner can submit statements to the trial of a report; empty once that time is over. */
+    public static Optional<Long> answerUntilMillis(TrialState.Opened trial) {
+        return trial.stage() == TrialState.Stage.HEARING ? Optional.of(trial.dueMillis()) : Optional.empty();
     }
 
-    /** The votes that COURT-05 applies to. Named jurors have no stake. */
-    static CourtCommand.Settle withoutNamedJurors(ReportedProject report, CourtCommand.Settle votes) {
-        return new CourtCommand.Settle(
-                votes.number(),
-                votes.ruling(),
-                votes.panels().stream().filter(panel -> !report.isLast(panel)).toList(),
-                votes.abstainers().stream()
-                        .filter(juror -> !report.jurors().contains(juror))
-                        .toList());
+    /** Whether the owner has submitted anything to the trial of a report. */
+    public static boolean isAnswered(TrialState.Opened trial) {
+        Hash owner = trial.matter().report().orElseThrow().owner();
+        return trial.evidence().stream().anyMatch(exhibit -> exhibit.party().equals(owner));
     }
 }

@@ -29,6 +29,7 @@ final class ModelSearch {
     private final TrainingProgress progress;
     private final SuccessiveHalving schedule;
     private final List<SearchTrial> trials = new ArrayList<>();
+    private final List<ReportWatch> reports = new ArrayList<>();
 
     /** The rounds of all trials, in sequence; absent until the first poll has read those of an earlier command. */
     private @Nullable TimeLeft timeLeft;
@@ -45,6 +46,7 @@ final class ModelSearch {
             ProcessId project = projects.get(index);
             trials.add(new SearchTrial(
                     index + 1, order.jobs().get(index), project, payments.paid(project), session, launcher.owner()));
+            reports.add(new ReportWatch(session, project, trials.get(index).history(), listener));
         }
     }
 
@@ -137,6 +139,7 @@ final class ModelSearch {
                 boolean stuck = trials.stream().filter(SearchTrial::isTraining).allMatch(SearchTrial::isIdle)
                         && trials.stream().anyMatch(trial -> trial.rounds().size() == round);
                 trials.forEach(trial -> trial.poll(stuck, trials));
+                reports.forEach(ReportWatch::poll);
                 requireProgress();
                 List<SearchTrial> awaited = trials.stream().filter(isAwaited).toList();
                 if (awaited.isEmpty()) {

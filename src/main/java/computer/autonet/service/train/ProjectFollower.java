@@ -89,20 +89,20 @@ final class ProjectFollower {
         Metric metric = ModelDefinition.of(terms.recipe()).schema().metric();
         listener.line("");
         listener.line("round%s     loss  updates  paid ATN  model", metricCell(metric, metric.label()));
+        var reports = new ReportWatch(session, project, history, listener);
         var entries = new LinkedBlockingQueue<SealedEntry>();
         try (Subscription watch = session.client().watch(project, 0, entries::add)) {
-            long nextSlot = 0;
             long statusDueNanos = System.nanoTime();
             while (!history.isSettled()) {
                 SealedEntry entry = entries.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 if (entry != null) {
-                    nextSlot++;
                     history.add(entry, event -> take(event, metric, measure));
                 }
                 if (entries.isEmpty() && !history.isSettled() && System.nanoTime() - statusDueNanos >= 0) {
                     statusDueNanos = System.nanoTime() + STATUS_PAUSE.toNanos();
                     try {
-                        showState(nextSlot);
+                        reports.poll();
+                        showState();
                     } catch (UnreachableException | CliException e) {
                         if (e instanceof CliException known && !known.isUnanswered()) {
                             throw e;
@@ -113,6 +113,7 @@ final class ProjectFollower {
                 }
             }
         }
+        reports.finish();
         history.confirm(session);
         Finished run = history.finished(history.rounds(), encoder);
         int lost = history.state().countedRounds() - run.rounds().size();
@@ -157,10 +158,6 @@ final class ProjectFollower {
                     ruled.round(), ruled.solver().brief(), ruled.forged() ? "forged" : "honest");
         } else if (event instanceof ProjectEvent.CloseRequested) {
             listener.line("closing    %s", ProjectClosing.effect(history.state()));
-        } else if (event instanceof ProjectEvent.Banned ban) {
-            listener.warning(
-                    "the constitution's court banned this project in %s; nodes and markets no longer offer its model",
-                    ban.trial());
         } else if (event instanceof ProjectEvent.ModelsWithdrawn withdrawn) {
             withdrawn
                     .rounds()
@@ -234,9 +231,9 @@ final class ProjectFollower {
         return metric == Metric.LOSS ? "" : String.format(Locale.ROOT, "  %10s", text);
     }
 
-    private void showState(long nextSlot) {
+    private void showState() {
         Observed<ProjectState> seen = session.await(session.client().project(project));
-        if (seen.nextSlot() > nextSlot || !(seen.state() instanceof ProjectState.Founded state)) {
+        if (seen.nextSlot() > history.nextSlot() || !(seen.state() instanceof ProjectState.Founded state)) {
             return;
         }
         if (state.stage() instanceof Stage.Paused paused) {

@@ -39,6 +39,8 @@ final class ProjectHistory {
     private final Map<Integer, RecordedRound> recorded = new HashMap<>();
     private final Map<ProcessId, TaskTerms> openTasks = new HashMap<>();
     private ProjectState state = new ProjectState.Unfounded();
+    private long nextSlot;
+    private int reports;
 
     ProjectHistory(ProcessId project) {
         this.project = project;
@@ -47,6 +49,7 @@ final class ProjectHistory {
     /** @param observer sees each event as soon as it is folded in */
     void add(SealedEntry entry, Consumer<Event> observer) {
         chain.add(entry);
+        nextSlot++;
         for (Parcel parcel : entry.draft().outbox()) {
             if (parcel.payload() instanceof Payload.Ask request && request.command() instanceof TaskCommand.Open open) {
                 openTasks.put(parcel.receiver(), open.terms());
@@ -69,7 +72,9 @@ final class ProjectHistory {
         if (event instanceof ProjectEvent change) {
             state = change.evolve(state);
         }
-        if (event instanceof ProjectEvent.RoundSettled settled) {
+        if (event instanceof ProjectEvent.Described) {
+            reports++;
+        } else if (event instanceof ProjectEvent.RoundSettled settled) {
             addPay(settled.earnings());
         } else if (event instanceof ProjectEvent.RewardSpent spent) {
             state().summaries().stream()
@@ -98,6 +103,15 @@ final class ProjectHistory {
     /** Waits until a checkpoint covers the entries so far, which name the model to deliver. */
     void confirm(Session session) {
         session.await(chain.confirm(session.client()));
+    }
+
+    long nextSlot() {
+        return nextSlot;
+    }
+
+    /** How often a court has asked about the project because of a report. */
+    int reports() {
+        return reports;
     }
 
     /** Valid after the first event. */
@@ -140,8 +154,11 @@ final class ProjectHistory {
         RoundSummary result = best(rounds)
                 .orElseThrow(() -> new UserError(
                         "NO_SUCH_MODEL",
-                        "the project was closed before it published a model, or all its models were withdrawn",
-                        "train again"));
+                        "the project was " + (state().bannedBy().isPresent() ? "banned" : "closed")
+                                + " before it published a model, or all its models were withdrawn",
+                        state().bannedBy()
+                                .map(trial -> "read the case with jury show " + trial.brief())
+                                .orElse("train again")));
         return new ProjectFollower.Finished(
                 project,
                 state().terms(),

@@ -30,6 +30,7 @@ import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Report;
+import computer.autonet.terminal.ReportNotice;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -307,6 +308,7 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
 
     Report detach(Session session, ProcessId project) {
         ProjectTerms terms = announce(session, project, false);
+        ReportNotice.warnings(session, project).forEach(text -> listener.warning("%s", text));
         listener.endStatus();
         return new Report()
                 .with("project", project)

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
-import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -15,183 +14,31 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.JuryDuty;
 import computer.autonet.client.ProjectReviews;
-import computer.autonet.codec.KnownVersions;
-import computer.autonet.engine.governance.jury.MachineJudge;
-import computer.autonet.port.llm.Judge;
 import computer.autonet.protocol.account.AccountCommand;
-import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Backed;
-import computer.autonet.protocol.account.Founding;
-import computer.autonet.protocol.account.Lock;
 import computer.autonet.protocol.charter.Alternative;
 import computer.autonet.protocol.charter.Charter;
 import computer.autonet.protocol.charter.Electorate;
 import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.charter.Procedure;
-import computer.autonet.protocol.constitution.ConstitutionCommand;
-import computer.autonet.protocol.constitution.ConstitutionState;
 import computer.autonet.protocol.constitution.ConstitutionalText;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.dao.DaoCommand;
-import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
-import computer.autonet.protocol.project.PhaseTimes;
-import computer.autonet.protocol.project.ProjectCommand;
-import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState.Stage;
-import computer.autonet.testkit.LedgerCapture;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reports at a court with three language models and three named jurors. Person 0 is the guardian. */
-class ReportedProjectsTest extends Courtroom {
-    private static final int OWNER = 1;
-    private static final int REPORTER = 9;
-    private static final List<Integer> JURORS = List.of(10, 11, 12);
-    private static final String AMENDMENT = "No model may identify faces.";
-
-    private final List<MachineJudge> judges = new ArrayList<>();
-    private final List<Judge.Brief> briefs = new ArrayList<>();
-    private final ProcessId project = found(
-            OWNER,
-            new ProjectCommand.Found(
-                    key(OWNER).identity(),
-                    new ProjectTerms(
-                            "Find dissidents",
-                            new Recipe("mlp", 8, 8, 10, 1, 100, 32, 1_000, 32),
-                            new BlobId(Hash.digest("initial")),
-                            1,
-                            Amount.ofTokens(1),
-                            2,
-                            3,
-                            1,
-                            List.of(),
-                            1,
-                            PhaseTimes.each(60_000),
-                            false,
-                            0,
-                            ProjectTerms.USUAL_SHARE,
-                            0)));
-    private int modelsSay = DISMISSED;
-
-    private final class RecordingJudge implements Judge {
-        private final String model;
-
-        RecordingJudge(String model) {
-            this.model = model;
-        }
-
-        @Override
-        public String model() {
-            return model;
-        }
-
-        @Override
-        public void requireSight() {}
-
-        @Override
-        public Judgement judge(Brief brief) {
-            briefs.add(brief);
-            return new Judgement(modelsSay, Hash.digest(brief.question()), new byte[] {1});
-        }
-    }
-
-    @Override
-    Law law() {
-        return KnownVersions.latest().with(Parameter.REPORT_VOTE_TIME, 60_000);
-    }
-
-    @BeforeEach
-    void appointTheCourt() {
-        LedgerCapture.register(genesis, network);
-        found(2);
-        var terms = new CourtTerms(
-                3,
-                FEE,
-                BOND,
-                1,
-                60_000,
-                60_000,
-                1,
-                2,
-                true,
-                JURORS.stream().map(juror -> key(juror).identity()).toList());
-        court = found(0, new CourtCommand.Found(key(0).identity(), "constitutional", terms));
-        support("Jurors", Optional.of(court));
-    }
-
-    private ProcessId found(int person, Founding founding) {
-        return act(person, account(person), new AccountCommand.Create(founding)).get(0);
-    }
-
-    private void enlistJudges(Integer... people) {
-        for (int person : people) {
-            enlist(person, "model " + person, 10);
-            judges.add(new MachineJudge(
-                    client, key(person), court, new RecordingJudge("model " + person), new Folder(), line -> {}));
-        }
-    }
-
-    private ConstitutionState constitutionState() {
-        return (ConstitutionState) network.state(constitution());
-    }
-
-    private ConstitutionalText support(String text, Optional<ProcessId> judging) {
-        act(
-                0,
-                constitution(),
-                new ConstitutionCommand.ProposeAmendment("Title", text, "", Tables.empty(), Optional.empty(), judging));
-        long number = constitutionState().amendments().lastKey();
-        act(0, constitution(), new ConstitutionCommand.GiveOpinion(number, true, ""));
-        return ConstitutionalText.of(number, Tables.at(constitutionState().amendments(), number));
-    }
-
-    private void send(int person, Backed command) {
-        lock(person, CourtCommand.Claim.PURPOSE, Amount.ofTokens(26), command);
-    }
-
-    private ProcessId report(int person) {
-        send(person, new CourtCommand.Report(project, "It breaks P3."));
-        return docket().trial();
-    }
-
-    /** The named jurors vote in their order; -1 stands for silence. */
-    private void decide(ProcessId trial, Stage until, int... votes) {
-        run(
-                trial,
-                () -> {
-                    judges.forEach(MachineJudge::turn);
-                    if (!trial(trial).panels().isEmpty()
-                            && trial(trial).panel().seats().get(0).model().isEmpty()) {
-                        people(trial, place -> votes[place]).run();
-                    }
-                },
-                until);
-    }
-
-    private ProjectState.Founded project() {
-        return (ProjectState.Founded) network.state(project);
-    }
-
-    private void assertHas(int person, int tokens) {
-        assertThat(total(person)).isEqualTo(Amount.ofTokens(tokens));
-        assertThat(((AccountState) network.state(account(person))).locks().values())
-                .allMatch(Lock::released);
-    }
-
+class ReportedProjectsTest extends ReportCourtroom {
     @ParameterizedTest
-    @CsvSource({"2, 2, 2, 994", "2, 1, 1, 977", "2, -1, 0, 997", "0, 2, 2, 997"})
+    @CsvSource({"2, 2, 2, 1000", "2, 1, 1, 977", "2, -1, 0, 1000", "0, 2, 2, 1000"})
     void report04Report05OnlyNamedJurorsBan(int models, int jurors, int ruling, int reporterKeeps) {
         enlistJudges(2, 3, 4);
         modelsSay = models;
@@ -203,12 +50,12 @@ class ReportedProjectsTest extends Courtroom {
         assertThat(project().bannedBy().isPresent()).isEqualTo(ruling == UPHELD);
         assertHas(REPORTER, reporterKeeps);
         assertHas(OWNER, 1_000);
-        JURORS.forEach(juror -> assertHas(juror, jurors < 0 ? 1_000 : 1_001));
+        JURORS.forEach(juror -> assertHas(juror, ruling == DISMISSED ? 1_001 : 1_000));
         assertThat(state().jurors().values()).allMatch(judge -> judge.risked().isZero());
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 2, 1000, 997", "1, 1, 977, 997", "-1, 0, 997, 1000"})
+    @CsvSource({"2, 2, 1000, 1000", "1, 1, 977, 997", "-1, 0, 997, 1000"})
     void report04AnybodyAppealsADismissalToTheNamedJurors(
             int jurors, int ruling, int reporterKeeps, int appellantKeeps) {
         enlistJudges(2, 3, 4);
@@ -267,7 +114,7 @@ class ReportedProjectsTest extends Courtroom {
         report(REPORTER);
         assertThat(state().trials()).hasSize(1);
         assertThat(project().bannedBy()).isEmpty();
-        assertHas(REPORTER, 997);
+        assertHas(REPORTER, 1_000);
     }
 
     @Test

@@ -14,6 +14,8 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountEvent;
+import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
@@ -23,6 +25,7 @@ import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.task.VoidReason;
 import computer.autonet.protocol.trial.TrialRules;
 import computer.autonet.terminal.ProjectStatus;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,6 +140,37 @@ class ProjectClosingRulesTest extends ProjectFixture {
                 .doesNotContain("owner");
         refused(project.ask(CONSTITUTION, BAN), Code.ALREADY_DONE);
         refused(project.ask(COURT, DESCRIBE), Code.ALREADY_DONE);
+    }
+
+    @Test
+    void proj37JurorsArePaidAfterTheRoundAndOnceThoughTwoSweepsLockTheirFees() {
+        project.law = Law.FIRST.with(Parameter.RULES_VERSION, 6);
+        start(3);
+        var fees = List.of(new Payment(BOB.address(), Amount.ofTokens(1)));
+        accepted(project.ask(CONSTITUTION, new ProjectCommand.Ban(TRIAL, fees)));
+        assertThat(project.sent()).isEmpty();
+        publish();
+        accepted(project.ask(ALICE, CLOSE));
+        AccountCommand.Lock request = project.sent(AccountCommand.Lock.class).get(0);
+
+        lockFees(request, 8);
+        assertThat(project.sent()).containsExactly(new AccountCommand.Pay(8, fees), new AccountCommand.Release(8, 0));
+        lockFees(request, 9);
+        assertThat(project.sent())
+                .containsExactly(new AccountCommand.Release(9, 0), new AccountCommand.Sweep(ALICE.address()));
+    }
+
+    private void lockFees(AccountCommand.Lock request, long number) {
+        project.done(
+                owned(Kind.ACCOUNT, request.holder().hash()),
+                request,
+                new AccountEvent.Locked(
+                        number,
+                        request.holder(),
+                        request.purpose(),
+                        request.asset(),
+                        request.amount(),
+                        request.untilMillis()));
     }
 
     @Test

@@ -8,9 +8,9 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.aggregator.AggregatorState;
 import computer.autonet.protocol.challenge.ChallengeTerms;
-import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Kernel;
@@ -100,7 +100,7 @@ final class EndingSimulation {
                                                 people.stream())
                                         .toList(),
                                 Workshop.BEGINNING,
-                                SimulatedBounty.LAW.with(Parameter.REPORT_TIME, 2_000)));
+                                ReportedWorkshop.withShortReports(SimulatedBounty.LAW)));
                 return new Scene(
                         bounty.world,
                         bounty.id,
@@ -235,14 +235,23 @@ final class EndingSimulation {
         List<Earning> earnings = new ArrayList<>();
         events(ProjectEvent.AttemptEnded.class).forEach(ended -> earnings.addAll(ended.earnings()));
         events(ProjectEvent.RoundSettled.class).forEach(settled -> earnings.addAll(settled.earnings()));
-        Amount cost = sum(state().summaries().stream().map(RoundSummary::earned));
+        List<Payment> pay = Stream.concat(
+                        earnings.stream()
+                                .map(earning ->
+                                        new Payment(earning.member().identity().address(), earning.amount())),
+                        events(ProjectEvent.JurorsOwed.class).flatMap(owed -> owed.fees().stream()))
+                .toList();
+        Amount cost = sum(state().summaries().stream().map(RoundSummary::earned))
+                .plus(sum(events(ProjectEvent.JurorsOwed.class)
+                        .flatMap(owed -> owed.fees().stream())
+                        .map(Payment::amount)));
         world.genesis
                 .allocations()
                 .forEach((who, start) -> assertThat(total(who).plus(who.equals(state().owner()) ? cost : Amount.ZERO))
                         .as("the money of %s", who.brief())
-                        .isEqualTo(start.plus(sum(earnings.stream()
-                                .filter(earning -> earning.member().identity().equals(who))
-                                .map(Earning::amount)))));
+                        .isEqualTo(start.plus(sum(pay.stream()
+                                .filter(payment -> payment.owner().equals(who.address()))
+                                .map(Payment::amount)))));
         new MoneyInvariants(world).assertReleasedBy(id());
     }
 

@@ -4,17 +4,20 @@ import static computer.autonet.protocol.sim.ReportedWorkshop.GUARDIAN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.JuryDuty;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.NetworkCourt;
+import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.trial.TrialState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /** A guardian whose reports and rulings reach a project without latency, and so hit even its shortest phases. */
@@ -29,11 +32,15 @@ record InstantReports(World world, ProcessId project) {
 
     /** Returns the new trial. */
     ProcessId report() {
+        return report(
+                OwnerDataWorkshop.identity(GUARDIAN),
+                (target, command) -> EndingSimulation.sign(world, GUARDIAN, target, command));
+    }
+
+    ProcessId report(Identity reporter, BiConsumer<ProcessId, Command> sign) {
         int earlier = courtState().trials().size();
-        ProcessId account = world.account(OwnerDataWorkshop.identity(GUARDIAN));
-        EndingSimulation.sign(
-                world,
-                GUARDIAN,
+        ProcessId account = world.account(reporter);
+        sign.accept(
                 account,
                 CourtCommand.lock(
                         court(),

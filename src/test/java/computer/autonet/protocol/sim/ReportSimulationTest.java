@@ -102,11 +102,11 @@ class ReportSimulationTest {
                 .allMatch(profit -> run.state().models().isEmpty() ? profit == 0 : profit > 0);
         assertThat(-run.profit(OWNER))
                 .as("seed %s: the rest returns", seed)
-                .isCloseTo(WORKERS.stream().mapToDouble(run::profit).sum(), within(1e-9));
-        assertThat(List.of(REPORTER, GUARDIAN))
-                .as("seed %s", seed)
-                .map(run::profit)
-                .containsExactly(-1.0, 1.0);
+                .isCloseTo(WORKERS.stream().mapToDouble(run::profit).sum() + run.profit(GUARDIAN), within(1e-9));
+        assertThat(run.profit(REPORTER)).as("seed %s", seed).isZero();
+        assertThat(run.profit(GUARDIAN))
+                .as("seed %s: a finished project may have no money left", seed)
+                .isBetween(run.state().models().size() < run.rounds ? 1.0 : 0.0, 1.0);
         return run;
     }
 
@@ -128,14 +128,15 @@ class ReportSimulationTest {
     @EnumSource
     @Tag("faults")
     @Tag("computing")
-    void report06SoDoesABanInEveryPhase(EndingSimulation.Mode mode) {
+    void report06Report08AnOwnerWhoReportsItselfInAnyPhasePaysAllWorkAndTheJuror(EndingSimulation.Mode mode) {
         EndingSimulation.inEveryPhase(mode, 1, scene -> {
             var guardian = new InstantReports(scene.world(), scene.project());
-            ProcessId trial = guardian.report();
+            ProcessId trial = guardian.report(guardian.state().owner(), scene.owner());
             guardian.commit(trial, UPHELD);
             return project -> {
                 guardian.reveal(trial);
                 assertThat(guardian.state().bannedBy()).contains(trial);
+                assertThat(guardian.state().jurorFees().orElseThrow().owed()).hasSize(1);
             };
         });
     }
@@ -211,7 +212,7 @@ class ReportSimulationTest {
         challenges.finish();
 
         assertThat(challenges.verdicts()).containsExactly(ChallengeOutcome.FALSE);
-        assertThat(workshop.profit(1)).as("the stake and the juror's fee").isEqualTo(-101);
+        assertThat(workshop.profit(1)).as("the stake").isEqualTo(-100);
         assertThat(List.of(2, 3, 6, 7)).map(workshop::profit).allMatch(profit -> profit > 0);
         assertThat(workshop.state().models()).hasSizeLessThan(8);
         assertThat(challenges.verify(folder.resolve("export")).problem()).isEmpty();
@@ -220,6 +221,8 @@ class ReportSimulationTest {
     @Test
     @Tag("integration")
     void report07AGatewayRefusesTheModelAndExplainsThePayments(@TempDir Path folder) throws IOException {
+        workshop.rounds = 2;
+        workshop.funded = Optional.of(OwnerDataWorkshop.REWARD.plus(Amount.ofTokens(5)));
         workshop.start().finish();
         workshop.rule(workshop.report(RIVAL), DISMISSED);
         workshop.rule(workshop.report(REPORTER), UPHELD);

@@ -11,8 +11,10 @@ import computer.autonet.protocol.account.Backed;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtEvent;
 import computer.autonet.protocol.court.NetworkCourt;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Receipt;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.TrialState;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -26,7 +28,14 @@ final class ReportedWorkshop extends OwnerDataWorkshop {
     final ProcessId court = NetworkCourt.id(world.genesis.networkId());
 
     ReportedWorkshop(long seed, World.Faults faults) {
-        super(seed, faults, 300, GUARDIAN, LAW.with(Parameter.REPORT_TIME, 2_000), identity(GUARDIAN));
+        super(seed, faults, 300, GUARDIAN, withShortReports(LAW), identity(GUARDIAN));
+    }
+
+    /** The newest rules without the network fee, so that each participant gets its whole pay. */
+    static Law withShortReports(Law law) {
+        return law.with(Parameter.RULES_VERSION, RulesFeature.LATEST_VERSION)
+                .with(Parameter.REPORT_TIME, 2_000)
+                .with(Parameter.NETWORK_FEE, 0);
     }
 
     /** A network whose logs have every command of a report. */

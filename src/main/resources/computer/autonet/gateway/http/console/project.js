@@ -6,6 +6,7 @@ import { bountySection } from './bounties.js';
 import { ROUNDS, lineChart } from './chart.js';
 import { measured } from './measure.js';
 import { modelSection } from './model.js';
+import { reportNotice } from './reported.js';
 import { modelReviews } from './reviews.js';
 import { el, link, person, section } from './view.js';
 import { cards, duration, phaseBadge, progress } from './widgets.js';
@@ -179,13 +180,14 @@ export async function projectOverview(id, state, entries, logged) {
   const builtIn = !state.terms.recipe.manifest;
   return {
     title: summary.name,
-    refreshMillis: status.wait || BigInt(summary.escrow) ? REFRESH_MILLIS : undefined,
+    refreshMillis: status.wait || summary.openReports?.length || BigInt(summary.escrow) ? REFRESH_MILLIS : undefined,
     body: [
       el('p', { class: 'byline' }, phaseBadge(summary), el('span', { class: 'id', title: id }, brief(id)),
         el('span', {}, 'owner ', person(summary.owner)), el('span', {}, 'created ', el('time', {}, time(summary.createdMillis)))),
       cards([['Rounds', progress(summary)], ['Time left', ...timeLeft(status, state, entries)], ...money(status, state, attempts)]),
       state.bannedBy && el('p', { class: 'error' }, 'Jurors ruled that this project breaks the constitution, so its model is not offered. See ',
         link(processId(state.bannedBy)), '.'),
+      summary.openReports?.map(reportNotice),
       waiting(status),
       bountySection(summary, state.bountyLedger?.rounds.filter(({ round }) => !state.finality?.withdrawn.some(each => each.round === round)) ?? []),
       builtIn && !state.terms.ownerData ? (isLocal() || state.bannedBy ? undefined : measured(id, state)) : curves(attempts, state, resultRound),

@@ -34,6 +34,8 @@ import { el } from './view.js';
  * @property {boolean} open
  * @property {string[]} missing
  * @property {boolean} membersOnly
+ * @property {boolean} [banned]
+ * @property {import('./reported.js').OpenReport[]} [openReports]
  * @property {{ amount: string, remainder: string, label: string, columns: string[], open: boolean }} [bounty]
  */
 
@@ -48,9 +50,10 @@ export function projectLink({ project, name }) {
 }
 
 /** @param {Summary} summary */
-export const phaseBadge = ({ phase }) => {
-  const name = words(phase.replace('PROJECT_', ''));
-  return el('span', { class: `badge ${name}` }, name);
+export const phaseBadge = ({ phase, banned, openReports }) => {
+  const badge = (/** @type {string} */ name) => el('span', { class: `badge ${name}` }, name);
+  const stage = badge(banned ? 'banned' : words(phase.replace('PROJECT_', '')));
+  return openReports?.length ? el('span', {}, stage, ' ', badge('reported')) : stage;
 };
 
 /**
