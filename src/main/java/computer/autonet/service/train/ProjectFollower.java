@@ -55,7 +55,21 @@ final class ProjectFollower {
             SortedMap<MemberKey, Amount> pay,
             Optional<EncoderMonitor> encoder,
             List<RecordedRound> recorded,
-            Optional<BountyShares> bounty) {}
+            Optional<BountyShares> bounty) {
+        Finished with(BountyShares shares) {
+            return new Finished(
+                    project,
+                    terms,
+                    rounds,
+                    result,
+                    stoppedEarly,
+                    withdrawn,
+                    pay,
+                    encoder,
+                    recorded,
+                    Optional.of(shares));
+        }
+    }
 
     private final Session session;
     private final ProcessId project;
@@ -122,7 +136,11 @@ final class ProjectFollower {
                     "challenges withdrew %d of %d rounds, which are not repeated; --from continues from the saved model",
                     lost, lost + run.rounds().size());
         }
-        if (run.stoppedEarly()) {
+        if (run.stoppedEarly() && run.bounty().isPresent()) {
+            listener.line(
+                    "stopped    round %d gained nothing, so the bounty has ended; the unspent fees are returned",
+                    run.result().round());
+        } else if (run.stoppedEarly()) {
             int skipped = terms.rounds() - history.state().countedRounds();
             listener.line(
                     "stopped    the loss has not improved since round %d; the unspent budget is returned, with %s ATN for %s",
@@ -184,17 +202,15 @@ final class ProjectFollower {
                     "%5d  failed: %s%s", round.round(), round.voided().get().meaning(), remarks);
             return;
         }
+        Optional<RoundReport> measured = round.report().filter(report -> !report.keepsBase());
         String line = String.format(
                 Locale.ROOT,
                 "%5d%s  %7s  %7d  %8s  %s%s",
                 round.round(),
                 metricCell(
                         metric,
-                        round.report()
-                                .map(report -> metric.format(report.value()))
-                                .orElse("-")),
-                round.report()
-                        .map(report -> String.format(Locale.ROOT, "%.4f", report.loss()))
+                        measured.map(report -> metric.format(report.value())).orElse("-")),
+                measured.map(report -> String.format(Locale.ROOT, "%.4f", report.loss()))
                         .orElse("-"),
                 round.accepted().size(),
                 round.earned().twoDecimals(),

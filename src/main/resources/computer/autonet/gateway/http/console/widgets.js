@@ -36,7 +36,7 @@ import { el } from './view.js';
  * @property {boolean} membersOnly
  * @property {boolean} [banned]
  * @property {import('./reported.js').OpenReport[]} [openReports]
- * @property {{ amount: string, remainder: string, label: string, columns: string[], open: boolean }} [bounty]
+ * @property {{ amount: string, remainder: string, label: string, columns: string[], open: boolean, floorMicros: string, floorRows: number, nextFloorMicros: string, ownerAway: boolean }} [bounty]
  */
 
 /**
