@@ -5,7 +5,7 @@ final class ProviderPace {
     private static final double DECAY = 0.6;
     private static final int MAX_FAILURES = 3;
 
-    /** A first piece is small, and its time includes loading the model. By this many answers it hardly counts. */
+    /** The first pieces are small, and run on cold code. By this many answers they hardly count. */
     private static final int STEADY_ANSWERS = 6;
 
     /** In piece times: ten minutes by default, as in MARKET-11. */
@@ -42,8 +42,10 @@ final class ProviderPace {
     }
 
     void answered(long pieceUnits, long askedMillis, long now) {
-        units = units * DECAY + pieceUnits;
-        millis = millis * DECAY + (now - begun(askedMillis));
+        // The first piece may have waited for the model to load, so the second replaces it.
+        double kept = answers == 1 ? 0 : DECAY;
+        units = units * kept + pieceUnits;
+        millis = millis * kept + (now - begun(askedMillis));
         lastAnswerMillis = now;
         answers++;
         failures = 0;

@@ -120,15 +120,9 @@ public final class ChatTokenizer implements AutoCloseable {
 
     /** Tokenizes raw text; {@code atStart} adds the start token of a model that has one. */
     public int[] encode(String text, boolean atStart) {
-        long[] ids;
-        try {
-            // JNI garbles the whole string if it has an unpaired surrogate.
-            ids = tokenizer
-                    .encode(new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8), atStart, false)
-                    .getIds();
-        } catch (RuntimeException e) {
-            throw TextTokenizer.unusable(e);
-        }
+        // JNI garbles the whole string if it has an unpaired surrogate.
+        long[] ids = TextTokenizer.ids(
+                tokenizer, new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8), atStart);
         if (Arrays.stream(ids).anyMatch(id -> id >= vocabularySize)) {
             requireEmbeddings(ids);
             throw new DataException(

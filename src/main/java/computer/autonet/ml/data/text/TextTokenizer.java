@@ -139,6 +139,21 @@ public final class TextTokenizer implements AutoCloseable {
         }
     }
 
+    /** The ids of a text, without the cost of an {@link Encoding}. */
+    static long[] ids(HuggingFaceTokenizer tokenizer, String text, boolean addSpecialTokens) {
+        TokenizersLibrary library = TokenizersLibrary.LIB;
+        try {
+            long encoding = library.encode(tokenizer.getHandle(), text, addSpecialTokens);
+            long[] ids = library.getTokenIds(encoding);
+            library.deleteEncoding(encoding);
+            return ids;
+        } catch (RuntimeException e) {
+            throw unusable(e);
+        } finally {
+            Reference.reachabilityFence(tokenizer);
+        }
+    }
+
     /** The tokens with their positions in the text. */
     Encoding encoding(String text) {
         try {
