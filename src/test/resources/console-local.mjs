@@ -124,11 +124,12 @@ async function judges() {
   await look(page, 'reasons');
 
   await follow(page, /^trial:/);
+  await see(page, "Does 'Cameras' respect the constitution?");
   await press(page, 'Appeal to the jurors');
   await see(page, 'You pay up to 1 ATN');
   await sign(page);
   await press(page, "Rule 'yes'");
-  await signButton(page).waitFor();
+  await see(page, 'passes its review');
   assert.equal(await page.getByText('lose your bond').count(), 0);
   await sign(page);
   await press(page, 'Reveal your vote');
@@ -144,7 +145,7 @@ async function judges() {
     return { text: part.textContent, markup: part.querySelectorAll('img, b').length };
   });
   assert.equal(shown.markup, 0);
-  for (const text of ['<img src=x> spying', '<b>privacy</b>', 'has no reason', 'rulingyes']) assert.ok(shown.text.includes(text), shown.text);
+  for (const text of ['<img src=x> spying', '<b>privacy</b>', 'holds only the vote', 'rulingyes']) assert.ok(shown.text.includes(text), shown.text);
 
   await page.goBack();
   await see(page, 'on appeal, jurors found it consistent');

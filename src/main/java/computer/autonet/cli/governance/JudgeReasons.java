@@ -56,7 +56,7 @@ public record JudgeReasons(Session session, Optional<SigningKey> reader) {
         /** Why there is no reason to show. */
         String absence() {
             if (transcript.isPresent()) {
-                return "its transcript has no reason";
+                return "its transcript holds only the vote";
             }
             return encrypted
                     ? "its transcript is encrypted to the parties and jurors"

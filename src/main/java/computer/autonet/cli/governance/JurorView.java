@@ -1,5 +1,7 @@
 package computer.autonet.cli.governance;
 
+import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.constitution.ConstitutionalText;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
@@ -46,7 +48,15 @@ public final class JurorView implements PersonalView {
         this.trial = JuryCommands.read(session, id);
     }
 
+    /** Whether a proposal or an amendment is reviewed. A claimant's own question is too short to imitate that. */
+    private static boolean reviewsText(Matter matter) {
+        return matter.question().startsWith(ConstitutionalText.question(Genesis.PRINCIPLES));
+    }
+
     static String title(Matter matter) {
+        if (reviewsText(matter)) {
+            return "Does '" + matter.text().lines().findFirst().orElse("") + "' respect the constitution?";
+        }
         return matter.report()
                 .map(report -> "Does " + report.project().brief() + " respect the constitution?")
                 .orElse(matter.question());
@@ -166,6 +176,9 @@ public final class JurorView implements PersonalView {
     private String effect(int choice) {
         if (choice == 0) {
             return "Your vote supports no ruling.";
+        }
+        if (reviewsText(trial.matter())) {
+            return "If this ruling becomes final, the text " + (choice == 1 ? "passes its review." : "is rejected.");
         }
         return "If this ruling becomes final, "
                 + trial.matter()

@@ -65,6 +65,7 @@ public final class MemberView implements PersonalView {
                 .with("choices", PersonalView.buttons(choices()))
                 .with("ranks", ranks())
                 .with("continuous", put instanceof ProposalState.Approving)
+                .with("judging", put instanceof ProposalState.Judging)
                 .with("comments", PersonalView.buttons(comments()))
                 .with("assistant", assistant.map(writer -> writer.read(put)));
     }

@@ -181,7 +181,7 @@ class JudgeReasonsTest extends AtAShell {
         for (String command : List.of("project show " + project, "jury show " + trial, "judge show " + trial)) {
             assertThat(run(command).out())
                     .as(command)
-                    .contains("Fine\\u202e.", "\\u001b[2Jgone\\nruling", "its transcript has no reason")
+                    .contains("Fine\\u202e.", "\\u001b[2Jgone\\nruling", "its transcript holds only the vote")
                     .doesNotContain("\u001b", Character.toString(0x202e));
             assertThat(json(command).get("reasons").findValuesAsText("reason")).hasSize(2);
         }

@@ -17,7 +17,7 @@ import { el, facts, link, part, section } from './view.js';
  * @typedef {View & { organisation: string, organisationName: string, author: string, review?: string, reviewTrial?: string, appeal?: string,
  *   for?: string, against?: string,
  *   leads?: string, ofAll: string, facts: string[], details: { alternative: number, detail: string }[], ranks: boolean,
- *   continuous: boolean, assistant?: Assistant, alternatives: { number: number, text: string }[],
+ *   continuous: boolean, judging: boolean, assistant?: Assistant, alternatives: { number: number, text: string }[],
  *   remarks: { number: number, author: string, answers: string, side: string, text: string }[] }} Proposal
  * @typedef {View & { court: string, question: string, ruling: string, appealed: boolean,
  *   exhibits: { party: string, role: string, text?: string, blob?: string, note?: string }[],
@@ -52,8 +52,8 @@ export function proposalPage(id, view) {
   const isPoll = view.alternatives.length > 1;
   return {
     title: view.title,
-    // Continuous approvals are in the organisation's log, which the page does not follow.
-    refreshMillis: view.assistant?.pending || view.continuous ? REFRESH_MILLIS : undefined,
+    // Continuous approvals and trials have other logs, which the page does not follow.
+    refreshMillis: view.assistant?.pending || view.continuous || view.judging ? REFRESH_MILLIS : undefined,
     body: [
       facts([['organisation', [el('bdi', {}, view.organisationName), ' ', link(view.organisation)]], ['author', identity(view.author)],
         ['stage', readable(view.stage)], ['review', view.review && readable(view.review)],

@@ -23,7 +23,7 @@ export function reasonSection(reasons = []) {
     reasons.map(({ trial, round, judge, vote, reason, note }) => [
       el('p', { class: 'speaker' }, 'Judge ', el('a', { href: `#/identity/${judge}`, class: 'id', title: judge }, judge.slice(0, 8)),
         ' voted ', el('strong', {}, el('bdi', {}, vote)), ` on panel ${round} of `, link(trial)),
-      reason ? el('blockquote', { dir: 'auto' }, reason) : el('p', {}, `No reason is shown, because ${note}.`)]),
+      reason ? el('blockquote', { dir: 'auto' }, reason) : el('p', {}, `No reason: ${note}.`)]),
     el('p', { class: 'soft' }, 'Judges are language models, and can be wrong. ', el('code', {}, 'autonet judge show TRIAL --replay'),
       ' checks the votes that can be replayed.'));
 }
@@ -39,7 +39,7 @@ async function readReason(blob) {
         start += part.value;
         if (start.length > FIRST_CHARACTERS) await reader.cancel();
       }
-      return { reason: REASON.exec(start)?.[1].trim(), note: 'its transcript has no reason' };
+      return { reason: REASON.exec(start)?.[1].trim(), note: 'its transcript holds only the vote' };
     }
   } catch {
     // A judge can name a blob that nobody has.
