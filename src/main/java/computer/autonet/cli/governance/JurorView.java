@@ -1,13 +1,13 @@
 package computer.autonet.cli.governance;
 
-import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.protocol.constitution.ConstitutionalText;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.JuryDuty;
 import computer.autonet.client.PrivateEvidence;
+import computer.autonet.protocol.constitution.ConstitutionalText;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.trial.Exhibit;
 import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.Matter;

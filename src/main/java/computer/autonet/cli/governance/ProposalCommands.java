@@ -6,10 +6,12 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.program.MessageOptions;
 import computer.autonet.client.Freshness;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Risk;
 import computer.autonet.client.RollBook;
 import computer.autonet.codec.BoundCommand;
+import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.kind.VoteDigests;
 import computer.autonet.protocol.charter.Alternative;
 import computer.autonet.protocol.charter.Charter;
@@ -138,16 +140,29 @@ public final class ProposalCommands implements Runnable {
                             .toList();
             ProcessId id = session.process(DaoRules.KIND, dao);
             Receipt receipt = session.submit(key, id, new DaoCommand.Propose(title, text, topic, alternatives));
+            String proposal = receipt.created().get(0).brief();
             output.print(new Report()
                     .with("proposal", receipt.created().get(0))
                     .with("title", title)
                     .with("organisation", id)
                     .with(
                             "next",
-                            Program.called() + " proposal show "
-                                    + receipt.created().get(0).brief()));
+                            hasJudges(session, id)
+                                    ? Program.called() + " proposal refer " + proposal + " --as " + signer.name()
+                                            + " sends it to the judges; otherwise it lapses"
+                                    : Program.called() + " proposal show " + proposal));
         }
         return 0;
+    }
+
+    /** Only chooses a hint, which is not worth the wait for a checkpoint. The proposal exists, so a failed read must not hide its id. */
+    private static boolean hasJudges(Session session, ProcessId dao) {
+        NetworkClient live = session.client().live().accept(Risk.DISPLAY);
+        return session.await(live.process(dao, 0, 1)
+                .thenApply(seen ->
+                        KindCodec.of(dao.kind()).stateFromProto(seen.state()) instanceof DaoState.Founded founded
+                                && founded.charter().judges().isPresent())
+                .exceptionally(unreadable -> false));
     }
 
     /** A proposal's verified content. Unlike {@link #read}, it does not wait for a checkpoint of the latest votes. */

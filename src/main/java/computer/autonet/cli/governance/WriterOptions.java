@@ -59,7 +59,6 @@ public final class WriterOptions {
                         "without --endpoint, a model reads at most " + MAX_LOCAL_CHARACTERS + " characters",
                         "use an endpoint");
             }
-            progress.accept(model + " is reading " + material.length() + " characters; on a CPU this can take minutes");
             return local.write(instruction, material);
         };
     }

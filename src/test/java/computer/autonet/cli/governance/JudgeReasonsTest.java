@@ -135,9 +135,9 @@ class JudgeReasonsTest extends AtAShell {
                             + court)
                     .get("dao")
                     .asText();
-            String proposal = json("proposal create --as alice --title Logo " + dao)
-                    .get("proposal")
-                    .asText();
+            JsonNode created = json("proposal create --as alice --title Logo " + dao);
+            String proposal = created.get("proposal").asText();
+            assertThat(created.get("next").asText()).contains("proposal refer");
             json("proposal refer --as alice " + proposal);
             String trial = judges.runUntil(Stage.RULED);
 
