@@ -8,7 +8,6 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.cli.audit.CommitteeCommands;
 import computer.autonet.cli.governance.ModelReviewReport;
 import computer.autonet.cli.governance.ProjectTrials;
-import computer.autonet.client.ProjectReports;
 import computer.autonet.client.Risk;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
@@ -38,6 +37,7 @@ import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.ProjectClosing;
 import computer.autonet.terminal.Report;
+import computer.autonet.terminal.ReportNotice;
 import computer.autonet.terminal.Reports;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SignerOptions;
@@ -230,9 +230,8 @@ public final class ProjectCommands implements Runnable {
             int from = (int) Math.min(Integer.MAX_VALUE, (page - 1L) * limit);
             ProjectPage found = ProjectPage.read(session, from, limit);
             Law law = session.await(session.client().law());
-            List<Report> rows = found.projects().stream()
-                    .map(id -> ProjectReport.line(id, session.project(id), law))
-                    .toList();
+            var listed = ProjectListing.read(session, found.projects());
+            List<Report> rows = listed.rows(law);
             int older = found.total() - from - rows.size();
             if (older > 0) {
                 output.progress(
@@ -242,6 +241,13 @@ public final class ProjectCommands implements Runnable {
                 output.progress("the node has not read every project yet, so some may be missing");
             }
             Report listing = new Report().with("projects", rows).with("total", found.total());
+            if (output.json() || !listed.reports().isEmpty()) {
+                listing.with(
+                        "open reports",
+                        listed.reports().stream()
+                                .map(ReportNotice::rowWithProject)
+                                .toList());
+            }
             List<Report> bounties = page > 1
                     ? List.of()
                     : BountyListing.open(session, limit).stream()
@@ -312,12 +318,9 @@ public final class ProjectCommands implements Runnable {
             if (state.reportable()) {
                 report.with(
                         "open reports",
-                        new ProjectReports(session.client())
-                                .open(id).stream()
-                                        .map(open -> new Report()
-                                                .with("trial", open.id())
-                                                .with("the owner answers with", "jury evidence"))
-                                        .toList());
+                        ReportNotice.open(session, id, state).stream()
+                                .map(ReportNotice::row)
+                                .toList());
             }
             ProjectTrials.add(report, session, id, state);
             output.print(ModelReviewReport.add(report, session, id, round -> true));
@@ -340,6 +343,7 @@ public final class ProjectCommands implements Runnable {
         try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             ProcessId id = session.process(Kind.PROJECT, project);
             ProjectState.Founded state = session.project(id);
+            ReportNotice.warnings(session, id).forEach(text -> output.progress("warning: " + text));
             // Of one that is complete nothing is waited for: its last round may be before the first slot asked for.
             if (once || state.stage() instanceof Stage.Complete) {
                 session.entries(id, from).forEach(entry -> EntryReport.print(output, entry));
