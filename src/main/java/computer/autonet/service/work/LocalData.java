@@ -114,7 +114,7 @@ public record LocalData(
                     .toCompletableFuture()
                     .join();
             try (var importer = new DataImporter(source.reading(), notes)) {
-                return fitted(importer.whole(importer.analyze(Path.of(source.set()), preprocessing)));
+                return fitted(importer.ofKnownClasses(Path.of(source.set()), preprocessing));
             }
         }
         if (!source.isIdx()) {

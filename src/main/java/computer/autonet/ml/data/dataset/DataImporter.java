@@ -346,6 +346,12 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
         return set.build();
     }
 
+    /** Encodes a participant's own data for another's model, without the examples of classes that the model lacks (JOIN-01). */
+    public EncodedExamples ofKnownClasses(Path path, Map<String, byte[]> preprocessing) {
+        DataAnalysis data = sources.open(path, preprocessing, SourceOpener.Purpose.CONTRIBUTING);
+        return whole(new DataAnalysis(path, new KnownClasses(data, progress), data.files(), data.summary()));
+    }
+
     @Override
     public void close() {
         scratch.close();

@@ -35,8 +35,14 @@ final class SourceOpener {
     /** Why data is opened for an existing model. */
     enum Purpose {
         TRAINING,
+        /** Training of another's model, for which {@link KnownClasses} leaves out the classes that it lacks. */
+        CONTRIBUTING,
         TESTING,
-        PREDICTION
+        PREDICTION;
+
+        boolean trains() {
+            return this == TRAINING || this == CONTRIBUTING;
+        }
     }
 
     private final ReadOptions options;
@@ -402,7 +408,7 @@ final class SourceOpener {
     }
 
     DataAnalysis open(Path path, Map<String, byte[]> files, Purpose purpose) {
-        return open(path, files, purpose, purpose == Purpose.TRAINING ? this::openWeights : table -> {});
+        return open(path, files, purpose, purpose.trains() ? this::openWeights : table -> {});
     }
 
     private DataAnalysis open(Path path, Map<String, byte[]> files, Purpose purpose, Consumer<TableFile> opened) {
@@ -416,8 +422,7 @@ final class SourceOpener {
             if (!data.hasImages()) {
                 throw mismatch(data.name() + " is not an image", "images, or a folder of IDX files");
             }
-            ImageCollection images =
-                    purpose == Purpose.TRAINING ? trainingImages(data.file()) : testImages(data.file());
+            ImageCollection images = purpose.trains() ? trainingImages(data.file()) : testImages(data.file());
             ExampleSource source = options.fileOptions().rowByRow() && images instanceof ImageCollection.Photos photos
                     ? photos.scaledTo(
                             image,
@@ -430,12 +435,7 @@ final class SourceOpener {
             throw mismatch(data.name() + " is not a table", "a table with the columns " + Cells.list(input.columns()));
         }
         TableSource table = TableSource.open(
-                options.file(data.file(), data.name(), progress),
-                files,
-                options,
-                purpose != Purpose.PREDICTION,
-                progress,
-                opened);
+                options.file(data.file(), data.name(), progress), files, options, purpose, progress, opened);
         return new DataAnalysis(path, table, files, table.summary());
     }
 

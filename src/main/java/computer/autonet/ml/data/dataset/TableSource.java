@@ -62,24 +62,19 @@ final class TableSource implements ExampleSource {
         this.labelledOnly = labelledOnly;
     }
 
-    /** Opens and checks a table for an existing model. Unless {@code labelledOnly}, the label column may be absent or empty. */
+    /**
+     * Opens and checks a table for an existing model. For predictions, the label column may be absent or empty.
+     *
+     * @param opened gets the table before any row is read
+     */
     static TableSource open(
             DataFile file,
             Map<String, byte[]> files,
             ReadOptions options,
-            boolean labelledOnly,
-            Consumer<String> progress) {
-        return open(file, files, options, labelledOnly, progress, table -> {});
-    }
-
-    /** The same; {@code opened} gets the table before any row is read. */
-    static TableSource open(
-            DataFile file,
-            Map<String, byte[]> files,
-            ReadOptions options,
-            boolean labelledOnly,
+            SourceOpener.Purpose purpose,
             Consumer<String> progress,
             Consumer<TableFile> opened) {
+        boolean labelledOnly = purpose != SourceOpener.Purpose.PREDICTION;
         Preprocessing model = Preprocessing.from(files);
         if (options.text().isPresent() && model.input().textPart().isEmpty()) {
             throw new DataException(Reason.OPTIONS_INVALID, "the model does not read text", "leave out --text");
@@ -136,7 +131,7 @@ final class TableSource implements ExampleSource {
                     .ifPresent(encoder -> table.leaveOutUnusable(
                             row -> !BadRows.passes(progress, row.line(), row.originals(), () -> encoder.encode(row))));
         }
-        source.check();
+        source.check(purpose != SourceOpener.Purpose.CONTRIBUTING);
         return source;
     }
 
@@ -188,7 +183,7 @@ final class TableSource implements ExampleSource {
     }
 
     /** Reads every cell, so that errors and notes come before anything is computed or paid for. */
-    private void check() {
+    private void check(boolean checksClasses) {
         Optional<FeatureEncoder> features = featureEncoder();
         var labelNotes = new ColumnNotes(table, label.orElse(0));
         Function<TableRow, String> labels = labels(labelNotes);
@@ -203,7 +198,7 @@ final class TableSource implements ExampleSource {
             }
             rows.use();
             features.ifPresent(encoder -> encoder.encode(row));
-            if (!value.isEmpty() && !classes.isEmpty() && !classes.contains(value)) {
+            if (checksClasses && !value.isEmpty() && !classes.isEmpty() && !classes.contains(value)) {
                 labelNotes.add(UNKNOWN_LABEL, row);
             }
         });

@@ -77,8 +77,9 @@ final class ColumnFixture {
                         options.file(Files.write(file, table), notes::add),
                         Map.of(Preprocessing.FILE, model.toBytes()),
                         options,
-                        false,
-                        notes::add)
+                        SourceOpener.Purpose.PREDICTION,
+                        notes::add,
+                        opened -> {})
                 .forEach(example -> {
                     ByteBuffer record = ByteBuffer.wrap(example.toRecord(0)).position(Float.BYTES);
                     List<Float> row = new ArrayList<>();
