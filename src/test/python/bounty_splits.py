@@ -2,7 +2,7 @@
 
 Usage: bounty_splits.py DATA OUT NAME,... SEED,...
 Writes OUT/NAME-SEED/{test,final,few,holder0..3}.csv, with the target in the column "label".
-NAME-weak is that set with most labels shuffled.
+NAME-weak is that set with most labels shuffled. In NAME-200 the owner has only 200 test rows.
 """
 
 import gzip
@@ -37,7 +37,7 @@ def load(data, name):
     return pd.concat(parts, ignore_index=True).rename(columns={label: "label"})
 
 
-def split(table, seed):
+def split(table, seed, owner_rows):
     """Each class, or each quartile of a number, has its own odds of going to each holder."""
     random = np.random.default_rng(seed)
     table = table.iloc[random.permutation(len(table))[:MAX_ROWS]]
@@ -52,18 +52,20 @@ def split(table, seed):
     limits = odds.cumsum(1) / odds.sum(1, keepdims=True)
     holder = (random.random((len(pool), 1)) > limits[group[pool]]).sum(1)
     holder[:FEW_ROWS] = -1
-    parts = {"test": test, "final": final, "few": pool[:FEW_ROWS]}
+    parts = {"test": test[:owner_rows], "final": final, "few": pool[:FEW_ROWS]}
     parts |= {f"holder{i}": pool[holder == i] for i in range(len(HOLDER_SIZES))}
     return {part: table.iloc[rows] for part, rows in parts.items()}
 
 
 def main(data, out, names, seeds):
     for name in names.split(","):
-        table = load(Path(data), name)
+        base, _, suffix = name.rpartition("-")
+        owner_rows = int(suffix) if suffix.isdigit() else None
+        table = load(Path(data), base if owner_rows else name)
         for seed in seeds.split(","):
             folder = Path(out, f"{name}-{seed}")
             folder.mkdir(parents=True, exist_ok=True)
-            for part, rows in split(table, int(seed)).items():
+            for part, rows in split(table, int(seed), owner_rows).items():
                 rows.to_csv(folder / f"{part}.csv", index=False)
 
 

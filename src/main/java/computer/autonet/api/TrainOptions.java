@@ -338,8 +338,8 @@ public final class TrainOptions {
     }
 
     /**
-     * Offers this many ATN to holders of private data, for the loss that they remove. The data is then the test rows, which become
-     * public. Fees of up to a tenth are added.
+     * Offers this many ATN to holders of private data, for the loss that they remove beyond what your data achieves alone. That data
+     * is then the test rows, which become public. Fees of up to a tenth are added.
      */
     public TrainOptions bounty(String value) {
         return with(TrainOption.BOUNTY, value);

@@ -21,6 +21,7 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.v1.BountySummary;
 import computer.autonet.v1.GetProjectStatusResponse;
 import computer.autonet.v1.ProjectPhase;
@@ -143,6 +144,11 @@ record ProjectSummaries(Queries queries, ProcessReads log, Materializer material
                         .map(TerminalText::escape)
                         .toList())
                 .setOpen(open)
+                .setFloorMicros(
+                        status.terms().floor().map(BountyFloor::removedMicros).orElse(0L))
+                .setFloorRows(status.terms().floor().map(BountyFloor::rows).orElse(0))
+                .setNextFloorMicros(status.nextFloorMicros())
+                .setOwnerAway(status.isOwnerAway())
                 .build();
     }
 

@@ -41,18 +41,40 @@ class BountyPreviewTest {
     void thePreviewHasThePriceFeesAndReadersAndWarnsOnlyOfAWeakSignal(boolean learnable) throws IOException {
         TrainEstimate estimate = Autonet.estimate(bounty(160, learnable), events::add);
 
-        assertThat(estimate.cost()).isEqualByComparingTo("1100");
+        assertThat(estimate.cost()).isEqualByComparingTo("1025");
         assertThat(events.toString())
                 .contains(
                         "boosted trees",
-                        "10 ATN for each 1%",
-                        "at most 100 ATN more",
+                        "ATN for each 1%",
+                        "at most 25 ATN more",
+                        "of the loss is not paid for",
                         "anyone can read up to 160",
                         "by cross-validation");
         assertThat(events)
                 .filteredOn(event ->
                         event instanceof Progress.Warning && event.text().contains("signal is weak"))
                 .hasSize(learnable ? 0 : 1);
+    }
+
+    @Test
+    void aStartingModelThatHasLearnedTheTestRowsIsNamedInsteadOfScored() throws IOException {
+        TrainOptions options = bounty(160, true);
+        Path earlier = folder.resolve("earlier");
+        Autonet.train(TrainOptions.of(folder.resolve("test.csv"))
+                .label("y")
+                .model("trees")
+                .rounds(1)
+                .out(earlier)
+                .dataDir(folder.resolve("run")));
+
+        Autonet.estimate(options.from(earlier), events::add);
+        assertThat(events.toString())
+                .contains("was trained on these test rows")
+                .doesNotContain("by cross-validation", "signal is weak");
+
+        events.clear();
+        Autonet.estimate(bounty(200, true).from(earlier), events::add);
+        assertThat(events.toString()).contains("by cross-validation", "if the --from model was trained on some");
     }
 
     @Test

@@ -176,8 +176,8 @@ class RollingUpgradeTest {
             step("rules version 6 is in force");
             runBatchJob(project);
             step("the batch job is done");
-            runBounty(client);
-            step("the bounty is paid");
+            runBounty();
+            step("the bounty is settled");
 
             Payments.check(GatewayLogSource.of(remote), folder.resolve("export"), List.of());
             requireBackupContinued();
@@ -273,7 +273,7 @@ class RollingUpgradeTest {
         seller.kill();
     }
 
-    private void runBounty(NetworkClient client) throws IOException, InterruptedException {
+    private void runBounty() throws IOException, InterruptedException {
         Forked owner = start("bounty", train("bounty", "--bounty=100", "--rounds=1", "--joining-time=1s"));
         String project = owner.await("project ", SECONDS);
         Forked holder =
@@ -281,8 +281,9 @@ class RollingUpgradeTest {
         finish(holder);
         finish(owner);
 
-        Amount earned = requirePaid(client, "solver-2", holder);
-        assertThat(owner.text()).contains(earned.brief() + " of 100 ATN paid");
+        // The holder has the owner's own rows, so it may stay below the floor.
+        assertThat(holder.text()).contains("is plausible", "its update removed part of the loss", "charged 0 ATN");
+        assertThat(owner.text()).contains("pay began at", " of 100 ATN paid");
         run("verify", folder.resolve("bounty"));
     }
 

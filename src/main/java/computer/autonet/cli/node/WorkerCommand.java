@@ -446,7 +446,8 @@ public final class WorkerCommand implements Callable<Integer> {
     /** Prints events, and ends the worker with its project. */
     private record Ending(Console console, AtomicBoolean joined, CompletableFuture<String> over)
             implements ProjectWork.Listener {
-        private static final Set<String> SHOWN_AS_THEY_ARE = Set.of("DATA_MISSING", "CANNOT_BE_DRAWN");
+        private static final Set<String> SHOWN_AS_THEY_ARE =
+                Set.of("DATA_MISSING", "CANNOT_BE_DRAWN", "FLOOR_OVERSTATED");
 
         void throwIfFailed() {
             if (over.isCompletedExceptionally()) {

@@ -46,7 +46,9 @@ record BountyListing(ProcessId id, ProjectState.Founded state, BountyStatus stat
         boolean ended = state.stage() instanceof Stage.Complete;
         return report.with("bounty", status.terms().amount())
                 .with("remainder", status.remainder())
-                .with("pay", ended ? "ended; the remainder returns to the owner" : BountyText.price(status.remainder()))
+                .with("pay", ended ? "ended; the remainder returns to the owner" : BountyText.price(status))
+                .with("floor", status.terms().floor().map(BountyText::floor))
+                .with("owner away", Optional.of(BountyText.OWNER_AWAY).filter(text -> status.isOwnerAway()))
                 .with("label", status.terms().label())
                 .with("columns", (Object) status.terms().columns())
                 .with("join", Optional.of(BountyText.holderCommand(id)).filter(command -> !ended));
@@ -58,14 +60,13 @@ record BountyListing(ProcessId id, ProjectState.Founded state, BountyStatus stat
                 .with("data", "private to its holders; each round publishes some of the owner's test rows")
                 .with(
                         "holders",
-                        status.rounds().stream()
-                                .filter(round -> !state.isWithdrawn(round.round()))
+                        status.validRounds().stream()
                                 .flatMap(round -> round.holders().stream()
                                         .map(pay -> new Report()
                                                 .with("round", round.round())
                                                 .with("holder", pay.holder())
                                                 .with("earned", pay.amount())
-                                                .with("why", pay.outcome().meaning())
+                                                .with("why", BountyText.reason(round, pay))
                                                 .withCode("outcome", Optional.of(pay.outcome()))))
                                 .toList());
     }

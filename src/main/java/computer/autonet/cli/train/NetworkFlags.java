@@ -33,7 +33,7 @@ final class NetworkFlags {
             names = "--bounty",
             paramLabel = "ATN",
             description =
-                    "Pay holders of private data for the loss that they remove on DATA, your test rows. Fees add at most a tenth.")
+                    "Pay holders of private data for the loss that they remove on DATA, your test rows, beyond what those achieve alone. Fees add at most a tenth.")
     @Nullable
     String bounty;
 

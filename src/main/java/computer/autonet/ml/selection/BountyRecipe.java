@@ -8,41 +8,15 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
-import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
-import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.learning.Parameters;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.OptionalInt;
-import java.util.stream.IntStream;
 
 /** The model that a bounty starts from, and the training that each holder does in a round (FIT-07). */
 public record BountyRecipe(SavedModel initial, TrainingPlan plan) {
     public static final int ROUNDS = 4;
-
-    private static final int FOLDS = 5;
-    private static final double WEAK_SHARE = 0.1;
-
-    /**
-     * What the owner's rows achieve without any holder, by cross-validation.
-     *
-     * @param startLoss the mean loss of the initial model
-     * @param metric the value of the schema's metric
-     */
-    public record Baseline(double startLoss, double loss, double metric) {
-        /** The share of the loss that training removes, from 0 to 1. */
-        public double removed() {
-            return loss < startLoss ? 1 - loss / startLoss : 0;
-        }
-
-        /** Whether chance would decide much of the holders' pay. */
-        public boolean isWeak() {
-            return removed() < WEAK_SHARE;
-        }
-    }
 
     /** Throws RECIPE_INVALID unless a bounty can pay for this model. */
     public static void requireSupported(ModelManifest manifest) {
@@ -107,39 +81,5 @@ public record BountyRecipe(SavedModel initial, TrainingPlan plan) {
             }
         }
         return new SavedModel(model.manifest(), model.frozen(), model.preprocessing(), Parameters.of(parameters));
-    }
-
-    /** Trains on four fifths of the shuffled rows at a time, for as many rounds as lower the loss on the remaining fifths. */
-    public Baseline crossValidate(EncodedExamples testRows, int threads) {
-        TrainableModel model = initial.open(threads);
-        float[][] parameters = new float[FOLDS][];
-        Arrays.fill(parameters, initial.parameters().toArray());
-        Trainer.Measured start = model.evaluate(parameters[0], testRows);
-        var best = new Baseline(start.loss(), start.loss(), start.metric());
-        for (int round = 0; round < ROUNDS; round++) {
-            TrainingPlan whole = plan.withSeed(plan.seed() + round).withSegmentSteps(plan.steps());
-            List<Trainer.Measured> parts = new ArrayList<>();
-            double loss = 0;
-            for (int fold = 0; fold < FOLDS; fold++) {
-                parameters[fold] = model.advance(
-                                whole, TrainingPoint.start(parameters[fold]), fold(testRows, fold, false))
-                        .end()
-                        .parameters();
-                Trainer.Measured part = model.evaluate(parameters[fold], fold(testRows, fold, true));
-                parts.add(part);
-                loss += part.loss() * part.losses().length / testRows.count();
-            }
-            if (loss >= best.loss()) {
-                break;
-            }
-            best = new Baseline(start.loss(), loss, testRows.schema().metric().over(parts));
-        }
-        return best;
-    }
-
-    private static EncodedExamples fold(EncodedExamples rows, int fold, boolean heldOut) {
-        return rows.select(IntStream.range(0, rows.count())
-                .filter(row -> (row % FOLDS == fold) == heldOut)
-                .toArray());
     }
 }

@@ -2,6 +2,7 @@ package computer.autonet.protocol.project;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.protocol.task.BountyTerms;
@@ -50,6 +51,14 @@ public final class BountyStatus {
     /** The holders' pay in those rounds. */
     public Amount awarded() {
         return validRounds().stream().map(BountyRound::awarded).reduce(Amount.ZERO, Amount::plus);
+    }
+
+    /** The share of the initial loss that those rounds have removed, from 0 to 1. */
+    public double removed() {
+        return 1
+                - validRounds().stream()
+                        .mapToDouble(round -> 1 - (double) round.removedMicros() / Law.WHOLE)
+                        .reduce(1, (left, factor) -> left * factor);
     }
 
     /** BOUNTY-12: the share of the current loss that is left to remove before pay starts, in millionths. */

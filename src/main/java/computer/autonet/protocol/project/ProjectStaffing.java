@@ -38,6 +38,10 @@ public record ProjectStaffing(ProjectState.Founded state) {
         if (who.role() == Role.PROPOSER && !state.terms().mayPropose(state.owner(), who.identity(), owner)) {
             return Optional.of("the project's owner did not name it as a proposer");
         }
+        if (who.role() == Role.SOLVER
+                && BountyStatus.of(state).filter(BountyStatus::isOwnerAway).isPresent()) {
+            return Optional.of("the bounty's owner is away, and no round can start until it returns");
+        }
         return permanentObstacle(who, owner)
                 .or(() -> drawnBefore(who.role()).stream()
                         .filter(earlier -> alwaysDrawn(earlier).test(who.identity(), owner))
@@ -58,7 +62,9 @@ public record ProjectStaffing(ProjectState.Founded state) {
             long present = RulesFeature.DRAWABLE_MEMBERS.isEnacted(law)
                     ? eligibleOwners(role, law)
                     : state.eligible(role, law).owners();
-            if (present < awaited(role)) {
+            // JOIN-12: aggregators spread their stakes over the joining time, so none is late before it ends.
+            if (present < awaited(role)
+                    && !(role == Role.AGGREGATOR && state.stage().isJoiningTime())) {
                 missing.add(role.label() + "s (" + present + " of " + awaited(role) + ")");
             }
         }

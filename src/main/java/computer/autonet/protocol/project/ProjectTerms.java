@@ -216,7 +216,7 @@ public record ProjectTerms(
     }
 
     /**
-     * BOUNTY-01: the terms of a bounty that is open to all holders and pays the highest fee.
+     * BOUNTY-01: the terms of a bounty that is open to all holders and pays the usual fee.
      *
      * @param solvers the most holders in one round
      */
@@ -237,7 +237,7 @@ public record ProjectTerms(
                         recipe,
                         initialModel,
                         rounds,
-                        bounty.maxFee(Math.max(1, rounds)),
+                        bounty.usualFee(rounds),
                         solvers,
                         coordinators,
                         1,

@@ -31,6 +31,7 @@ public record BountyTerms(
     public static final int MAX_NAME = 80;
 
     private static final long BOUNTY_PER_FEE = 10;
+    private static final int FEE_ROUNDS = 4;
 
     public BountyTerms {
         columns = List.copyOf(columns);
@@ -48,6 +49,11 @@ public record BountyTerms(
     /** BOUNTY-06: the highest fee of one round, at which all fees are a tenth of the bounty. */
     public Amount maxFee(int rounds) {
         return amount.share(1, BOUNTY_PER_FEE * rounds);
+    }
+
+    /** The fee that a new bounty offers. With a floor, having few rounds does not make each dearer. */
+    public Amount usualFee(int rounds) {
+        return maxFee(Math.max(floor.isPresent() ? FEE_ROUNDS : 1, rounds));
     }
 
     BountyTerms withoutColumns() {

@@ -18,9 +18,11 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.Aggregation;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.protocol.task.BountyTerms;
 import computer.autonet.service.work.ListedColumns;
 import computer.autonet.service.work.SlicedHoldout;
@@ -32,20 +34,23 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A bounty as its owner's options and test rows define it, before anything is sent.
  *
  * @param rows shuffled
  * @param description lines about them for the model card
+ * @param hasFloor whether the network's rules know floors
  */
-record BountyOffer(TrainSettings settings, BountyRecipe recipe, EncodedExamples rows, List<String> description) {
+record BountyOffer(
+        TrainSettings settings, BountyRecipe recipe, EncodedExamples rows, List<String> description, boolean hasFloor) {
     /** Round 1 pays the most, so it has room for more holders than it waits for. */
     private static final int MIN_PLACES = 8;
 
     private static final Duration DEFAULT_JOINING_TIME = Duration.ofMinutes(10);
 
-    static BountyOffer read(TrainWorkflow workflow, Path path, TrainSettings settings) {
+    static BountyOffer read(TrainWorkflow workflow, Path path, TrainSettings settings, Law law) {
         TrainingListener listener = workflow.listener();
         listener.status("reading the test rows");
         TrainSettings chosen = settings.has(TrainOption.MODEL) || settings.has(TrainOption.FROM)
@@ -77,11 +82,19 @@ record BountyOffer(TrainSettings settings, BountyRecipe recipe, EncodedExamples 
                         .mapToInt(rate -> (int) Math.round(rate * Recipe.MICROS))
                         .findFirst(),
                 settings.get(TrainOption.SEED));
-        return new BountyOffer(settings, recipe, rows, analysis.summary().cardLines());
+        return new BountyOffer(
+                settings, recipe, rows, analysis.summary().cardLines(), RulesFeature.BOUNTY_FLOORS.isEnacted(law));
     }
 
     private static int rounds(TrainSettings settings) {
         return settings.find(TrainOption.ROUNDS).orElse(BountyRecipe.ROUNDS);
+    }
+
+    /** Not part of the {@link #key}, so that the same command finds its bounty after the rules have changed. */
+    private int plannedRounds() {
+        return hasFloor && !settings.has(TrainOption.ROUNDS)
+                ? SlicedHoldout.usefulRounds(rows.count())
+                : rounds(settings);
     }
 
     private static int places(TrainSettings settings) {
@@ -90,10 +103,16 @@ record BountyOffer(TrainSettings settings, BountyRecipe recipe, EncodedExamples 
 
     /** The number of rows in each round's set, and in the spare one. */
     List<Integer> setSizes() {
-        return SlicedHoldout.forBounty(rows, rounds(settings)).sizes();
+        return SlicedHoldout.forBounty(rows, plannedRounds(), hasFloor).sizes();
     }
 
-    BountyTerms bounty() {
+    /** The rows of round 1. */
+    EncodedExamples firstSet() {
+        return rows.select(IntStream.range(0, setSizes().get(0)).toArray());
+    }
+
+    /** The terms without a floor. */
+    private BountyTerms bounty() {
         var listed = ListedColumns.of(Preprocessing.from(recipe.initial().preprocessing()));
         return new BountyTerms(
                 Parse.amount(settings.get(TrainOption.BOUNTY)),
@@ -132,25 +151,30 @@ record BountyOffer(TrainSettings settings, BountyRecipe recipe, EncodedExamples 
         return key.startsWith(rows.id().hash().brief(), key.lastIndexOf(' ') + 1);
     }
 
-    /** Times this machine for the deadlines, and refuses terms on which the bounty could not run. */
-    ProjectTerms terms(Law law, Trainer trainer) {
+    /**
+     * Times this machine for the deadlines, and refuses terms on which the bounty could not run.
+     *
+     * @param floorCheck how long this machine took to check the floor, as a holder does before it reveals
+     */
+    ProjectTerms terms(Law law, Trainer trainer, Optional<BountyFloor> floor, Duration floorCheck) {
         SavedModel initial = recipe.initial();
         ModelTiming timing =
                 Interruptibly.join(ModelTiming.measure(trainer.withBlobs(initial.frozenSource()), recipe.plan()));
-        PhaseTimes floor = settings.phases().orElse(PhaseTimes.each(RoundWork.MIN_PHASE_MILLIS));
+        PhaseTimes least = BountyPhases.withFloorCheck(
+                law, settings.phases().orElse(PhaseTimes.each(RoundWork.MIN_PHASE_MILLIS)), floorCheck.toMillis());
         ProjectTerms terms = ProjectTerms.withBounty(
                 new ProjectName(settings.title(), key()).stored(),
                 recipe.plan().toRecipe(),
                 initial.id(),
-                rounds(settings),
+                plannedRounds(),
                 places(settings),
                 settings.get(TrainOption.COORDINATORS),
                 TrainingOffer.ATTEMPTS,
                 BountyPhases.of(
-                        law, recipe.plan(), timing, places(settings), setSizes().get(0), floor),
+                        law, recipe.plan(), timing, places(settings), setSizes().get(0), least),
                 BoostedFamily.shapeOf(initial.manifest()).isPresent() ? Aggregation.APPEND : Aggregation.FEDAVG,
                 Optional.empty(),
-                bounty());
+                floor.map(bounty()::withFloor).orElseGet(this::bounty));
         terms.unfit(law).ifPresent(refusal -> {
             throw new UserError(
                     refusal.code().name(),

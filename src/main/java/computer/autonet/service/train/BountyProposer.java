@@ -18,6 +18,7 @@ import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.service.work.SlicedHoldout;
@@ -72,8 +73,7 @@ final class BountyProposer implements AutoCloseable {
             session.submit(owner, project, new ProjectCommand.Resume());
         }
         Runtime.getRuntime().addShutdownHook(onExit);
-        var unused = engine.proposer(
-                owner, project, Stake.USUAL, sets(rows, state.terms().rounds()), Duties.OWED);
+        var unused = engine.proposer(owner, project, Stake.USUAL, sets(rows, state.terms()), Duties.OWED);
     }
 
     private String needs(ProjectState.Founded state) {
@@ -87,8 +87,9 @@ final class BountyProposer implements AutoCloseable {
                 + (joining.isZero() ? "" : " and a joining time of " + Durations.format(joining.toMillis()));
     }
 
-    private static HoldoutSource sets(EncodedExamples rows, int rounds) {
-        HoldoutSource sets = SlicedHoldout.forBounty(rows, rounds);
+    private static HoldoutSource sets(EncodedExamples rows, ProjectTerms terms) {
+        HoldoutSource sets = SlicedHoldout.forBounty(
+                rows, terms.rounds(), terms.bounty().orElseThrow().floor().isPresent());
         return (round, attempt, revealed) -> {
             try {
                 return sets.truth(round, attempt, revealed);

@@ -39,7 +39,7 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
     /** Only reads from the network. Without one, it assumes default protocol parameters. */
     Report estimate(Optional<Session> session) {
         Law law = session.map(BountyTraining::law).orElseGet(EmbeddedNetwork::defaultLaw);
-        var preview = BountyPreview.of(readOffer(), law, workflow);
+        var preview = BountyPreview.of(readOffer(law), law, workflow);
         preview.report(workflow.listener());
         return preview.json();
     }
@@ -47,7 +47,7 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
     Report run(Session session, SigningKey owner) throws IOException, InterruptedException {
         TrainingListener listener = workflow.listener();
         Law law = law(session);
-        BountyOffer offer = readOffer();
+        BountyOffer offer = readOffer(law);
         // Before the payment, because --test may be unreadable.
         ModelDelivery.LocalInputs inputs = inputs(offer.recipe().initial(), offer.rows(), offer.description());
         var launcher = new ProjectLauncher(session, owner, listener);
@@ -93,8 +93,8 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
         return law;
     }
 
-    private BountyOffer readOffer() {
-        return BountyOffer.read(workflow, settings.get(TrainOption.DATA), settings);
+    private BountyOffer readOffer(Law law) {
+        return BountyOffer.read(workflow, settings.get(TrainOption.DATA), settings, law);
     }
 
     private static boolean endedWithoutModel(ProjectState.Founded state) {

@@ -32,7 +32,7 @@ record EarlierTraining(JsonNode training) {
 
     /** Warns of an overlap that the record shows, and notes one that it cannot rule out. */
     Optional<ScoreCaveat> check(DataImporter importer, Path path, ImportedData data) {
-        boolean refitted = training.at("/data/options/refit").asBoolean();
+        boolean refitted = isRefitted();
         if (!refitted
                 && training.at("/data/validation")
                         .asText()
@@ -41,7 +41,7 @@ record EarlierTraining(JsonNode training) {
         }
         Optional<Path> separate = importer.splitting().validation();
         Map<String, String> digest = importer.digest(separate.orElse(path));
-        if (hasRead(InputRole.DATA, digest) || (refitted && hasRead(InputRole.VALIDATION, digest))) {
+        if (hasLearned(digest)) {
             var caveat = new ScoreCaveat(
                     "VALIDATION_SEEN",
                     "the earlier model was trained on the data that the validation examples come from, so their score is too good; "
@@ -58,6 +58,15 @@ record EarlierTraining(JsonNode training) {
                     "note: if the earlier model was trained on some of these examples, the validation score is too good; in that case give new ones with --validation");
         }
         return Optional.empty();
+    }
+
+    /** Whether the model was trained on the data with this digest. */
+    boolean hasLearned(Map<String, String> digest) {
+        return hasRead(InputRole.DATA, digest) || (isRefitted() && hasRead(InputRole.VALIDATION, digest));
+    }
+
+    private boolean isRefitted() {
+        return training.at("/data/options/refit").asBoolean();
     }
 
     private boolean hasRead(InputRole role, Map<String, String> digest) {

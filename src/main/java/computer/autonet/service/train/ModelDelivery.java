@@ -112,6 +112,10 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
             return new LocalInputs(model, data, test, validation, encoder, cipher, source, read);
         }
 
+        LocalInputs validatedOn(List<EncodedExamples> sets) {
+            return new LocalInputs(initial, data, test, sets, encoder, cipher, source, read);
+        }
+
         LocalInputs with(BlobCipher models) {
             return new LocalInputs(initial, data, test, validation, encoder, models, source, read);
         }
@@ -185,13 +189,21 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
                 initial.preprocessing(),
                 parameters(session, initial.manifest(), run.result().model().orElseThrow(), inputs.cipher()));
         Path export = runFolder.resolve("export-" + run.project().hash().brief());
+        TrainingResult result = OwnModel.ifBetter(trainer, run, inputs, model, listener)
+                .map(own -> saveOwn(run.with(run.bounty().orElseThrow().withOwnModel(own.reason())), own, export))
+                .orElseGet(() -> saveResult(run, inputs, model, export));
+        listener.status("the model is saved; exporting the project's logs");
+        new ProjectExport(GatewayLogSource.forExport(session), export, this::warnOfMissingCheckpoints).write(exported);
+        listener.endStatus();
+        return result;
+    }
 
+    private TrainingResult saveResult(ProjectFollower.Finished run, LocalInputs inputs, SavedModel model, Path export) {
         var scores = FinalScores.measure(trainer, model, inputs, run.result().report(), RecordVersion.V2, listener);
         if (scores.evaluation().isEmpty()) {
             inputs.unchanged(model.parameters()).ifPresent(caveat -> listener.warning("%s", caveat.message()));
         }
         SavedModel saved = refitted(model, run, inputs);
-        save(run, inputs, saved, scores, StatisticsFiles.of(trainer, model, saved, inputs));
         String verifyFlags =
                 inputs.source().map(source -> source.data().verifyFlags()).orElse("");
         var result = new TrainingResult(
@@ -203,9 +215,19 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
                 verifyFlags,
                 inputs.isEmbedded(),
                 inputs.refit().isPresent());
-        listener.status("the model is saved; exporting the project's logs");
-        new ProjectExport(GatewayLogSource.forExport(session), export, this::warnOfMissingCheckpoints).write(exported);
-        listener.endStatus();
+        save(result, inputs, StatisticsFiles.of(trainer, model, saved, inputs));
+        return result;
+    }
+
+    private TrainingResult saveOwn(ProjectFollower.Finished run, OwnModel own, Path export) {
+        var scores =
+                FinalScores.measure(trainer, own.scored(), own.inputs(), Optional.empty(), RecordVersion.V2, listener);
+        var result = new TrainingResult(run, own.saved(), scores, out, export, "", false, own.isRefitted());
+        // Intervals from rows that the model has learned would be too narrow.
+        LocalInputs unseen = own.isRefitted()
+                ? own.inputs()
+                : own.inputs().validatedOn(own.inputs().test());
+        save(result, own.inputs(), StatisticsFiles.of(trainer, own.scored(), own.saved(), unseen));
         return result;
     }
 
@@ -229,15 +251,16 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
                 .orElse(model);
     }
 
-    private void save(
-            ProjectFollower.Finished run,
-            LocalInputs inputs,
-            SavedModel saved,
-            FinalScores scores,
-            Map<String, byte[]> attachments) {
+    private void save(TrainingResult result, LocalInputs inputs, Map<String, byte[]> attachments) {
         listener.status("writing the model");
+        ProjectFollower.Finished run = result.run();
+        SavedModel saved = result.model();
+        FinalScores scores = result.scores();
         SortedMap<Integer, RoundReport> curve = new TreeMap<>();
-        run.rounds().forEach(round -> round.report().ifPresent(report -> curve.put(round.round(), report)));
+        run.rounds()
+                .forEach(round -> round.report()
+                        .filter(report -> !report.keepsBase())
+                        .ifPresent(report -> curve.put(round.round(), report)));
         var card = new ProjectCard(
                 saved,
                 RecordedRecipe.of(run.terms()),
@@ -250,7 +273,7 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
         ModelFolder.write(
                 out,
                 saved,
-                card.build(inputs.data(), scores, inputs.refit().isPresent(), attachments),
+                card.build(inputs.data(), scores, result.refitted(), attachments),
                 provenance(run, inputs, RecordedFigures.of(scores, saved, inputs.encoder())));
     }
 
@@ -261,6 +284,9 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
     }
 
     private Provenance provenance(ProjectFollower.Finished run, LocalInputs inputs, SortedMap<String, Double> figures) {
+        if (run.bounty().flatMap(BountyShares::ownModel).isPresent()) {
+            return Provenance.of(Provenance.Origin.BOUNTY_OWNER);
+        }
         if (run.recorded().isEmpty()) {
             return Provenance.of(Provenance.Origin.SOLVER_DATA);
         }

@@ -42,11 +42,12 @@ record ProjectCard(
                 claims.project(),
                 Stream.concat(data.stream(), bought().stream()).toList(),
                 settings,
-                curve.entrySet().stream()
-                        .map(point -> new ModelCard.RoundMetric(
+                rounds().map(point -> new ModelCard.RoundMetric(
                                 point.getKey(), point.getValue().value()))
                         .toList(),
-                result + "; model of round " + resultRound + (refitted ? ", before the refit" : ""),
+                result
+                        + (isOwnModel() ? "; model of the test rows alone" : "; model of round " + resultRound)
+                        + (refitted ? ", before the refit" : ""),
                 claims.contributors(),
                 ModelCard.CHECK_FILES + source.map(RecordedData::verifyFlags).orElse(""),
                 scores.details(),
@@ -54,6 +55,15 @@ record ProjectCard(
                 List.of(),
                 baseModel(),
                 attachments);
+    }
+
+    private boolean isOwnModel() {
+        return bounty.flatMap(BountyShares::ownModel).isPresent();
+    }
+
+    /** The rounds that led to the model. */
+    private Stream<Map.Entry<Integer, RoundReport>> rounds() {
+        return isOwnModel() ? Stream.empty() : curve.entrySet().stream();
     }
 
     private Optional<String> bought() {
@@ -74,8 +84,7 @@ record ProjectCard(
         bought().ifPresent(line -> facts.put("market", line));
         facts.put("model", ModelFolder.savedId(model).toString());
         facts.put("project", claims.project());
-        List<HtmlReport.RoundLoss> losses = curve.entrySet().stream()
-                .map(point -> new HtmlReport.RoundLoss(
+        List<HtmlReport.RoundLoss> losses = rounds().map(point -> new HtmlReport.RoundLoss(
                         point.getKey(), point.getValue().loss()))
                 .toList();
         return new HtmlReport(result, facts, losses, resultRound, scores.evaluation()).render();

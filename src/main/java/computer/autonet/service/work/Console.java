@@ -66,8 +66,10 @@ public record Console(OutputOptions output, boolean showsPay) implements Project
         round.report()
                 .ifPresent(report -> say(
                         "metric",
-                        project.hash().brief() + " after round " + round.round() + ": " + report.metric() + " "
-                                + Metric.format(report.metric(), report.value()),
+                        project.hash().brief() + " after round " + round.round() + ": "
+                                + (report.keepsBase()
+                                        ? "the model is unchanged"
+                                        : report.metric() + " " + Metric.format(report.metric(), report.value())),
                         event -> event.with("project", project)
                                 .with("round", round.round())
                                 .with("metric", report.metric())
@@ -131,7 +133,8 @@ public record Console(OutputOptions output, boolean showsPay) implements Project
                         .with("awarded", round.awarded())
                         .with("amount", pay.amount())
                         .with("outcome", pay.outcome())
-                        .with("why", pay.outcome().meaning()));
+                        .with("floor", (double) round.floorMicros() / Law.WHOLE)
+                        .with("why", BountyText.reason(round, pay)));
     }
 
     /** What holds as long as the node runs, such as an address. Only for people. */

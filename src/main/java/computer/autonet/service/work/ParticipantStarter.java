@@ -78,10 +78,14 @@ record ParticipantStarter(NetworkClient client, WorkEngine engine, Keys keys, Pr
         Consumer<String> tell = line -> listener.discloses(project, job.identity(), line);
         var briefing = SolverBriefing.of(client, project, terms, job, tell);
         briefing.facts().values().forEach(tell);
+        if (terms.bounty().isPresent()) {
+            SolverBriefing.checkFloor(client, project, Optional.of(key.identity()))
+                    .ifPresent(tell);
+            Duties duties = BountyHolder.duties(terms, tell, cause -> listener.failed(project, cause));
+            return engine.holder(key, project, job.stake(), briefing.examples(), duties);
+        }
         Duties duties = terms.privateData() ? PrivateSolver.duties(terms) : Duties.OWED;
-        return terms.bounty().isPresent()
-                ? engine.holder(key, project, job.stake(), briefing.examples(), duties)
-                : engine.solver(key, project, job.stake(), briefing.examples(), duties);
+        return engine.solver(key, project, job.stake(), briefing.examples(), duties);
     }
 
     private void ignoreData(ParticipantConfig job, ProcessId project) {

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionStage;
  * A solver that was promised privacy (JOIN-02). The terms are checked before it starts, but a gateway could show other terms in
  * the project's log or in a task. This solver therefore has no way to share its examples, whatever it is told.
  */
-final class PrivateSolver extends SolverDuty {
+sealed class PrivateSolver extends SolverDuty permits BountyHolder {
     private final ProjectTerms promised;
 
     static Duties duties(ProjectTerms promised) {
@@ -32,7 +32,7 @@ final class PrivateSolver extends SolverDuty {
         };
     }
 
-    private PrivateSolver(ParticipantContext context, Examples data, ProjectTerms promised) {
+    PrivateSolver(ParticipantContext context, Examples data, ProjectTerms promised) {
         super(context, data);
         this.promised = promised;
     }

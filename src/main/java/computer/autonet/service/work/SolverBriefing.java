@@ -1,7 +1,7 @@
 package computer.autonet.service.work;
 
-import computer.autonet.base.Amount;
 import computer.autonet.base.Durations;
+import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.ProvedFacts;
@@ -9,6 +9,8 @@ import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.dataset.Preprocessing.CategoricalColumn;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.selection.BountyRecipe;
+import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;
@@ -16,6 +18,7 @@ import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.project.BountyStatus;
+import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
@@ -26,6 +29,7 @@ import computer.autonet.terminal.Report;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -58,7 +62,38 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
                 .with("project", id)
                 .with("rows", briefing.examples().count());
         briefing.facts().forEach(report::with);
+        checkFloor(client, id, Optional.empty()).ifPresent(text -> report.with("recomputed", text));
         return report.with("result", "the data fits; nothing was staked or uploaded");
+    }
+
+    /**
+     * FIT-14: recomputes a bounty's floor before a stake, and throws if it is overstated. Empty if no test rows are revealed yet.
+     * A member may owe an update, so it checks in its round instead.
+     */
+    static Optional<String> checkFloor(NetworkClient client, ProcessId id, Optional<Identity> holder) {
+        ProjectState.Founded project = read(client, id);
+        Optional<FloorCheck> check = FloorCheck.of(client, project);
+        if (check.isEmpty()
+                || project.truths().isEmpty()
+                || holder.filter(who -> project.roster().containsKey(new MemberKey(Role.SOLVER, who)))
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        DispatchingTrainer trainer = DispatchingTrainer.withThreads(1);
+        try {
+            BlobSource blobs = blob -> client.getBlob(blob.id(), blob.size());
+            long millis = project.terms().phases().revealMillis();
+            Optional<FloorCheck.Finding> finding = client.timer()
+                    .await(check.get()
+                            .run(trainer.withBlobs(blobs.cached()), Optional.empty(), millis)
+                            .toCompletableFuture());
+            if (finding.filter(FloorCheck.Finding::overstated).isPresent()) {
+                throw finding.get().refusal("nothing was staked; join another bounty");
+            }
+            return finding.map(FloorCheck.Finding::text);
+        } finally {
+            trainer.shutDown();
+        }
     }
 
     /** Throws if the data does not fit, or would be uploaded against the solver's will. */
@@ -118,10 +153,11 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
         Law law = client.timer().await(client.law().toCompletableFuture());
         long lockMillis = law.lockMillis(Role.SOLVER)
                 / client.timer().await(client.network().toCompletableFuture()).timeDivisor();
-        Amount remainder = BountyStatus.of(project)
-                .orElseThrow(PrivateSolver::changedTerms)
-                .remainder();
+        BountyStatus status = BountyStatus.of(project).orElseThrow(PrivateSolver::changedTerms);
         Map<String, String> facts = new LinkedHashMap<>();
+        if (status.isOwnerAway()) {
+            facts.put("owner", BountyText.OWNER_AWAY + "; a worker waits, and stakes only then");
+        }
         List<String> columns = reading.input().columns();
         facts.put(
                 "reads",
@@ -131,9 +167,17 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
                                 : columns.stream().map(Cells::quote).collect(Collectors.joining(", "))));
         facts.put(
                 "pay",
-                "round " + project.round() + " of " + terms.rounds() + " pays " + BountyText.price(remainder)
+                "round " + project.round() + " of " + terms.rounds() + " pays " + BountyText.price(status)
                         + ", divided among up to " + terms.solvers()
-                        + " holders by their contributions; round 1 pays the most, and you may earn nothing");
+                        + " holders by their contributions; round 1 pays the most, and you may earn nothing"
+                        + fee(project));
+        status.terms()
+                .floor()
+                .ifPresent(
+                        floor -> facts.put(
+                                "floor",
+                                BountyText.floor(floor)
+                                        + "; the worker recomputes that from the revealed rows, and if it is too high, keeps its update secret and leaves without a fine"));
         facts.put(
                 "stake",
                 "the stake is "
@@ -146,6 +190,13 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
         facts.put("discloses", disclosure(model));
         facts.put("risks", RISKS);
         return new SolverBriefing(examples, facts);
+    }
+
+    private static String fee(ProjectState.Founded project) {
+        long micros = project.escrow().fee().millionths();
+        return micros == 0
+                ? ""
+                : "; the network keeps " + BountyText.percent((double) micros / Law.WHOLE) + " of your pay";
     }
 
     /** The reader reports missing numbers, but takes an empty cell among categories as ordinary. */

@@ -126,7 +126,8 @@ class BountyNodeTest {
     }
 
     private TrainOptions bounty() throws IOException {
-        return TrainOptions.of(table(0, 800))
+        return TrainOptions.of(table(0, 160))
+                .rounds(2)
                 .label("churned")
                 .bounty("1000")
                 .out(folder.resolve("model"))
@@ -182,7 +183,7 @@ class BountyNodeTest {
                             assertThat(wealth(client, address)).isEqualTo(total));
             assertThat(amount(result, "/bounty/paid").plus(amount(result, "/bounty/fees")))
                     .isEqualTo(spent);
-            assertThat(result.at("/bounty/paid").asDouble()).isBetween(300.0, 900.0);
+            assertThat(result.at("/bounty/paid").asDouble()).isBetween(100.0, 900.0);
             assertThat(result.at("/bounty/fees").asDouble()).isBetween(1.0, 100.0);
             assertDelivered(result);
         }
@@ -190,13 +191,19 @@ class BountyNodeTest {
         assertThatThrownBy(() -> Autonet.train(options.bounty("500"), events::add))
                 .hasMessageStartingWith("CONSENT_MISSING");
         assertThat(events.toString())
-                .contains("5 ATN for each 1%", "publishes the same test rows")
+                .contains("at most 500 ATN", "publishes the same test rows")
                 .doesNotContain("uploading");
     }
 
     private String runWithFaults() throws Exception {
-        Forked first =
-                owner(table(0, 800), "--label=churned", "--bounty=1000", "--publish-data", "--phase-seconds", SECONDS);
+        Forked first = owner(
+                table(0, 160),
+                "--label=churned",
+                "--rounds=2",
+                "--bounty=1000",
+                "--publish-data",
+                "--phase-seconds",
+                SECONDS);
         String project = first.await("project ", SECONDS).strip();
         Forked victim = holder(1, project);
         Forked slow = holder(2, project);
@@ -205,7 +212,8 @@ class BountyNodeTest {
         first.terminate();
         first.status(SECONDS);
         Forked third = holder(3, project);
-        third.awaitWords("the project waits for proposers", SECONDS);
+        third.awaitWords("locks no stake in this project, because the bounty's owner is away", SECONDS);
+        assertThat(Printed.by("project", "list", "--gateway", gateway)).contains("the owner is away");
 
         // While one holder stands still, the victim cannot get beyond its commitment.
         slow.suspend();
@@ -215,7 +223,7 @@ class BountyNodeTest {
         slow.resume();
         for (Forked each : List.of(holder(1, project), slow, third)) {
             assertThat(finish(each))
-                    .contains("round 1 removed", "round 4 removed", "worked in 4 rounds", "charged 0 ATN");
+                    .contains("round 1 removed", "round 2 removed", "worked in 2 rounds", "charged 0 ATN");
         }
         assertThat(finish(second)).doesNotContain("failed");
         return project;
@@ -256,8 +264,10 @@ class BountyNodeTest {
         String project = owner.await("project ", SECONDS).strip();
         String command = "worker --project " + project + " --data mine.csv --keep-data-private";
 
-        assertThat(Printed.by("project", "list", "--gateway", gateway)).contains("spend", command);
-        assertThat(Browser.views("open-bounty", http, "#/work", "<b>Churn</b>|" + MARKUP + "|" + command))
+        assertThat(Printed.by("project", "list", "--gateway", gateway))
+                .contains("spend", "400 test rows remove", command);
+        assertThat(Browser.views(
+                        "open-bounty", http, "#/work", "<b>Churn</b>|400 test rows remove|" + MARKUP + "|" + command))
                 .startsWith("passed");
 
         finish(holder(1, project));
@@ -266,6 +276,33 @@ class BountyNodeTest {
         assertThat(Printed.by("project", "show", project, "--gateway", gateway)).contains("removed part of the loss");
         assertThat(Browser.views("paid-bounty", http, "#/process/" + project, "removed part of the loss|" + MARKUP))
                 .startsWith("passed");
+    }
+
+    /** FIT-15. */
+    @Test
+    void anOwnerWithMoreRowsThanTheHolderPaysOnlyFeesAndGetsItsOwnModel() throws Exception {
+        startNode();
+        Forked owner = owner(table(0, 2_000), "--label=churned", "--bounty=1000", "--solvers=1", "--publish-data");
+        Forked holder = holder(4, owner.await("project ", SECONDS).strip());
+
+        assertThat(finish(holder)).contains("is plausible", "has not passed the floor", "charged 0 ATN");
+        assertThat(finish(owner))
+                .contains(
+                        "gained nothing, so the bounty has ended",
+                        "trained on the test rows alone",
+                        "0 of 1000 ATN paid")
+                .doesNotContain("optimistic");
+        assertThat(folder.resolve("model/README.md"))
+                .content()
+                .contains("model of the test rows alone, before the refit")
+                .doesNotContain("model of round");
+        assertThat(Printed.by("verify", folder.resolve("model").toString(), "--json"))
+                .contains("\"holds\":true");
+        assertThat(Printed.by(
+                        "predict",
+                        folder.resolve("model").toString(),
+                        table(9, 5).toString()))
+                .contains("churned");
     }
 
     @Test

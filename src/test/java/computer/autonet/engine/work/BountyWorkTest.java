@@ -34,6 +34,7 @@ import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.BountyTerms;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
@@ -88,6 +89,16 @@ class BountyWorkTest {
                 account,
                 Town.get(town.client.submit(Town.key(0), account, create)).slot(),
                 0);
+    }
+
+    /** Stakes for the owner without an engine, which would refuse bad terms itself. */
+    private ProcessId withOwner(ProcessId project) {
+        long now = Town.get(town.client.network()).nowMillis();
+        Town.get(town.client.submit(
+                Town.key(0),
+                town.owned(Kind.ACCOUNT, 0),
+                ProjectCommand.Join.stake(project, Role.PROPOSER, Amount.ofTokens(200), now)));
+        return project;
     }
 
     private void holder(ProcessId project, int person, EncodedExamples rows) {
@@ -187,12 +198,12 @@ class BountyWorkTest {
     void aSlowEvaluationIsRefusedBeforeAnyStakeUnlessTheDeadlinesAllowForIt() {
         BountyRecipe recipe = TinyBounty.recipe("trees", TEST);
         trainer.exampleTime = Duration.ofMillis(50);
-        ProcessId hasty = found(recipe, 1, MINUTE);
+        ProcessId hasty = withOwner(found(recipe, 1, MINUTE));
         holder(hasty, 6, TEST);
         engine.coordinator(Town.key(7), hasty, Town.STAKE, Duties.OWED);
         town.awaitEvent("to test its update");
         town.awaitEvent("to weigh a round's updates");
-        holder(found(recipe, 1, new PhaseTimes(60_000, 60_000, 600_000, 5_000, 60_000, 60_000)), 8, TEST);
+        holder(withOwner(found(recipe, 1, new PhaseTimes(60_000, 60_000, 600_000, 5_000, 60_000, 60_000))), 8, TEST);
         town.awaitEvent("has a deadline of less than");
         assertThat(town.event("Staked")).isEmpty();
 

@@ -49,7 +49,7 @@ record BountyData(
 
     static BountyData read(Path scratch, String name, int seed) {
         Path folder = scratch.resolve(name + "-" + seed);
-        String family = List.of("digits", "fashion").contains(name) ? "mlp" : "trees";
+        String family = name.startsWith("digits") || name.startsWith("fashion") ? "mlp" : "trees";
         var selection = new ModelSelection(
                 new ModelDesigner.Choice(Optional.of(family), 0, Optional.empty(), seed),
                 Set.of(),
@@ -61,7 +61,7 @@ record BountyData(
             EncodedExamples test = owner.whole(analysis);
             SavedModel created = selection.create(analysis, test, test.count());
             Function<String, EncodedExamples> part =
-                    file -> holder.whole(holder.analyze(folder.resolve(file + ".csv"), created.preprocessing()));
+                    file -> holder.ofKnownClasses(folder.resolve(file + ".csv"), created.preprocessing());
             return new BountyData(
                     name,
                     seed,

@@ -120,17 +120,6 @@ class BountyRecipeTest {
         }
     }
 
-    @Test
-    void crossValidationTellsASignalFromNoise() {
-        EncodedExamples signal = TinyBounty.rows(1, 200);
-        EncodedExamples noise = RandomExamples.of(signal.schema(), 200, 1);
-
-        assertThat(TinyBounty.recipe("trees", signal).crossValidate(signal, 1).removed())
-                .isBetween(0.25, 0.7);
-        assertThat(TinyBounty.recipe("trees", noise).crossValidate(noise, 1).isWeak())
-                .isTrue();
-    }
-
     /** FIT-09. */
     @Test
     void theFirstRoundGetsHalfOfTheTestRowsAndNoRowIsUsedTwice() {

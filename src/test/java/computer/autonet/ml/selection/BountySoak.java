@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.testkit.Campaign;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,24 +18,32 @@ class BountySoak {
     @Test
     void theSharePaidFollowsTheLossThatIsRemoved(@TempDir Path scratch) throws Exception {
         Campaign.run("bounty", trial -> {
+            int first = 3 * (int) trial + 7;
+            List<Integer> seeds = List.of(1, 2, 3, first, first + 1, first + 2);
             Map<String, Double> figures = new TreeMap<>();
-            List<BountyFigures> all = new ArrayList<>();
-            for (int first : List.of(1, 3 * (int) trial + 7)) {
-                List<BountyData> splits =
-                        BountyData.load(scratch, BountyFigures.REPORTED, List.of(first, first + 1, first + 2));
-                for (BountyFigures set : BountyFigures.measure(splits, List.of(BountyStrategy.values()), true)) {
-                    String prefix = "seeds" + first + "to" + (first + 2) + "." + set.name() + ".";
-                    set.toMap().forEach((name, value) -> figures.put(prefix + name, value));
-                    all.add(set);
-                }
-            }
-            JsonMappers.JSON.writeValue(Path.of("target", "soak", "bounty.json").toFile(), figures);
-            double gap = all.stream()
-                    .mapToDouble(set -> Math.abs(set.paid() - set.removed()))
-                    .max()
-                    .orElseThrow();
-            assertThat(gap).isLessThan(0.1);
-            return "the shares paid and removed differ by at most " + gap;
+            BountyFigures few =
+                    BountyFigures.measure(BountyData.load(scratch, BountyFigures.FEW_ROWS, seeds), List.of(), false);
+            add(figures, "fewRows", few);
+            add(
+                    figures,
+                    "manyRows",
+                    BountyFigures.measure(
+                            BountyData.load(scratch, BountyFigures.REPORTED, seeds),
+                            List.of(BountyStrategy.values()),
+                            true));
+            Path file = Path.of("target", "soak", "bounty.json");
+            JsonMappers.JSON.writeValue(file.toFile(), figures);
+            assertThat(few.gap()).isLessThan(0.1);
+            return "with few rows, the shares paid and removed differ by " + few.gap() + " on average";
         });
+    }
+
+    private static void add(Map<String, Double> figures, String prefix, BountyFigures all) {
+        all.toMap().forEach((name, value) -> figures.put(prefix + ".all." + name, value));
+        for (String set : BountyFigures.REPORTED) {
+            all.only(run -> run.name().startsWith(set))
+                    .toMap()
+                    .forEach((name, value) -> figures.put(prefix + "." + set + "." + name, value));
+        }
     }
 }

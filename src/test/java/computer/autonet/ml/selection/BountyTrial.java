@@ -1,5 +1,6 @@
 package computer.autonet.ml.selection;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.engine.work.Town;
@@ -7,6 +8,7 @@ import computer.autonet.engine.work.training.BountyEvaluator;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.Aggregation;
@@ -14,8 +16,11 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.learning.Tree;
 import computer.autonet.protocol.learning.TreeEnsemble;
 import computer.autonet.protocol.learning.WeightedSteps;
+import computer.autonet.protocol.project.BountyRound;
 import computer.autonet.protocol.task.BountyFit;
+import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.service.work.SlicedHoldout;
+import computer.autonet.terminal.BountyText;
 import computer.autonet.testkit.TinyBounty;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,6 +38,7 @@ import java.util.stream.Stream;
 /** Plays bounties on one data set with the product's recipe, learner and evaluator, without a network. Equal trainings run once. */
 final class BountyTrial {
     private static final int PLACES = 8;
+    private static final Amount BOUNTY = Amount.ofTokens(1_000);
 
     private static final List<Identity> SOLVERS =
             IntStream.range(0, PLACES).mapToObj(i -> Town.key(i).identity()).toList();
@@ -40,8 +46,22 @@ final class BountyTrial {
     /**
      * @param pay by round and party, as a share of the bounty
      * @param losses on independent rows, at the start and after each round; only of the honest play
+     * @param removed by round, the share of the loss that the committee finds removed
      */
-    record Outcome(List<double[]> pay, List<Double> losses) {
+    record Outcome(List<double[]> pay, List<Double> losses, List<Long> removed) {
+        /** The share of the bounty that the same rounds would pay under another floor. */
+        double totalFrom(double floor) {
+            return Math.max(0, (measured() - floor) / (1 - floor));
+        }
+
+        /** The share of the initial loss that the committees find removed. */
+        double measured() {
+            return 1
+                    - removed.stream()
+                            .mapToDouble(micros -> 1 - (double) micros / Law.WHOLE)
+                            .reduce(1, (a, b) -> a * b);
+        }
+
         double of(int party) {
             return pay.stream().mapToDouble(round -> round[party]).sum();
         }
@@ -56,7 +76,15 @@ final class BountyTrial {
     }
 
     /** @param values each holder's Shapley value, from training on the pooled rows of every subset of holders */
-    record Reference(List<Double> values, double pooledLoss, double ownerLoss) {}
+    record Reference(List<Double> values, double pooledLoss) {}
+
+    /**
+     * The owner's side.
+     *
+     * @param alone the share of the loss that its rows remove by cross-validation
+     * @param loss of its own model on independent rows
+     */
+    record Owner(double alone, BountyBaseline.Bound bound, BountyFloor floor, double loss) {}
 
     private record Training(Parameters base, EncodedExamples rows, int round, int twin) {}
 
@@ -70,6 +98,7 @@ final class BountyTrial {
     private final ModelManifest model;
     private final Aggregation aggregation;
     private final List<EncodedExamples> heldOut;
+    private final Owner owner;
 
     BountyTrial(BountyData data) {
         this.data = data;
@@ -84,17 +113,36 @@ final class BountyTrial {
                 data.seed());
         model = recipe.initial().manifest();
         aggregation = BoostedFamily.shapeOf(model).isPresent() ? Aggregation.APPEND : Aggregation.FEDAVG;
-        SlicedHoldout sets = SlicedHoldout.forBounty(data.test(), BountyRecipe.ROUNDS);
-        heldOut = IntStream.rangeClosed(1, BountyRecipe.ROUNDS)
+        int rounds = SlicedHoldout.usefulRounds(data.test().count());
+        SlicedHoldout sets = SlicedHoldout.forBounty(data.test(), rounds, true);
+        heldOut = IntStream.rangeClosed(1, rounds)
                 .mapToObj(round -> (EncodedExamples) sets.truth(round, round, List.of()))
                 .toList();
+        var baseline = new BountyBaseline(trainer, recipe.initial(), () -> true);
+        int rows = data.test().count();
+        BountyBaseline.Score alone =
+                baseline.crossValidate(data.test(), heldOut.get(0).count());
+        BountyBaseline.Bound bound = baseline.bound(heldOut.get(0), rows);
+        SavedModel own = baseline.train(data.test(), alone.stages());
+        owner = new Owner(
+                alone.removed(),
+                bound,
+                bound.floor(alone.removed(), rows),
+                Town.get(trainer.measure(own.manifest(), own.parameters().toArray(), data.scored()))
+                        .loss());
+    }
+
+    Owner owner() {
+        return owner;
     }
 
     Outcome play(BountyStrategy strategy) {
         Parameters start = recipe.initial().parameters();
         var outcome = new Outcome(
                 new ArrayList<>(),
-                new ArrayList<>(strategy == BountyStrategy.HONEST ? List.of(score(start)) : List.of()));
+                new ArrayList<>(strategy == BountyStrategy.HONEST ? List.of(score(start)) : List.of()),
+                new ArrayList<>());
+        long floor = owner.floor().removedMicros();
         var round = new Round(0, start, start, start);
         for (EncodedExamples rows : heldOut) {
             var updates = new TreeMap<Identity, Parameters>();
@@ -108,7 +156,10 @@ final class BountyTrial {
             BountyFit fit = Town.get(new BountyEvaluator(Law.FIRST, aggregation, trainer, model, rows, Runnable::run)
                             .evaluate(round.base(), updates))
                     .fit();
-            double awarded = (1 - outcome.total()) * fit.removedMicros() / Law.WHOLE;
+            double awarded = (1 - outcome.total())
+                    * BountyText.share(BountyRound.pool(BOUNTY, fit.removedMicros(), floor), BOUNTY);
+            floor = BountyRound.floorAfter(fit.removedMicros(), floor);
+            outcome.removed().add(fit.removedMicros());
             double[] pay = new double[BountyData.HOLDERS + 1];
             fit.shares()
                     .forEach((solver, share) ->
@@ -118,6 +169,10 @@ final class BountyTrial {
                     WeightedSteps.apply(aggregation, round.base(), fit.weights(), solver -> Tables.at(updates, solver));
             if (strategy == BountyStrategy.HONEST) {
                 outcome.losses().add(score(next));
+            }
+            // BOUNTY-13. After a pause, the owner resumes.
+            if (fit.removedMicros() == 0 && outcome.measured() > 0) {
+                break;
             }
             round = new Round(round.index() + 1, next, round.base(), Tables.at(updates, SOLVERS.get(0)));
         }
@@ -238,7 +293,7 @@ final class BountyTrial {
                                 chances[Integer.bitCount(others)] * (losses[others] - losses[others | (1 << holder)]))
                         .sum())
                 .toList();
-        return new Reference(values, losses[losses.length - 1], bestLoss(data.test()));
+        return new Reference(values, losses[losses.length - 1]);
     }
 
     /** The length of training is chosen on the scored rows, which favours the reference. */

@@ -8,6 +8,7 @@ import computer.autonet.protocol.role.Role;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,11 +22,15 @@ class BountyAttacksTest {
     private record Result(double holders, double pair, double disclosed) {}
 
     private static Result measure(String name, Consumer<SimulatedBounty> play) {
+        return measure(name, seed -> new SimulatedBounty(seed, 4), play);
+    }
+
+    private static Result measure(String name, LongFunction<SimulatedBounty> offer, Consumer<SimulatedBounty> play) {
         double holders = 0;
         double pair = 0;
         double disclosed = 0;
         for (long seed = 101; seed <= 100 + SEEDS; seed++) {
-            var sim = new SimulatedBounty(seed, 4);
+            SimulatedBounty sim = offer.apply(seed);
             play.accept(sim);
             sim.finish();
             holders += sim.gain(sim.holders) / SEEDS;
@@ -48,6 +53,21 @@ class BountyAttacksTest {
     void falseLabelsDiscloseFewUpdatesButPartlyFalseOnesBuyThemCheaply() {
         assertThat(falseLabels(1).disclosed()).isLessThan(2);
         assertThat(falseLabels(0.5).holders()).isBetween(50.0, 300.0);
+    }
+
+    @Test
+    void anOverstatedFloorBuysUpdatesForNothingFromHoldersThatDoNotCheckIt() {
+        Result low = floor(0.4);
+        Result high = floor(0.6);
+        Result highest = floor(0.999);
+
+        assertThat(high.holders()).isPositive().isLessThan(0.6 * low.holders());
+        assertThat(highest.holders()).isZero();
+        assertThat(highest.disclosed()).isEqualTo(low.disclosed());
+    }
+
+    private static Result floor(double share) {
+        return measure("floor: " + share, seed -> SimulatedBounty.withFloor(seed, 4, share), SimulatedBounty::start);
     }
 
     @Test

@@ -36,6 +36,7 @@ import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.scoring.FittedWeights;
 import computer.autonet.protocol.solver.SolverCommand;
 import computer.autonet.protocol.task.BountyFit;
+import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.protocol.task.BountyTerms;
 import computer.autonet.protocol.task.Commitments;
 import computer.autonet.protocol.task.RoundReport;
@@ -129,6 +130,15 @@ final class SimulatedBounty {
                 .created(world.account(owner.identity))
                 .get(0);
         pass(1_000);
+    }
+
+    /** Under rules version 6, where a floor is this share of the loss. */
+    static SimulatedBounty withFloor(long seed, int rounds, double floor) {
+        BountyTerms offer = OFFER.withFloor(new BountyFloor(Math.round(floor * Law.WHOLE), BountyTable.ROWS));
+        return new SimulatedBounty(
+                seed,
+                court -> terms(rounds, Optional.empty(), offer),
+                all -> World.withRealLockTimes(seed, all, FUNDS, LAW.with(Parameter.RULES_VERSION, 6)));
     }
 
     static ProjectTerms terms(int rounds, Optional<ChallengeTerms> challenges, BountyTerms offer) {

@@ -40,6 +40,7 @@ import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.protocol.task.BountyTerms;
 import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.terminal.OutputOptions;
@@ -179,13 +180,15 @@ class BountyJoiningTest {
     private ProcessId create(ProjectTerms terms) {
         ProcessId account = network.result(client.network())
                 .owned(Kind.ACCOUNT, OWNER.identity().address());
-        return network.result(client.submit(
+        ProcessId created = network.result(client.submit(
                         OWNER,
                         account,
                         new AccountCommand.Create(
                                 new ProjectCommand.Found(OWNER.identity(), terms), Amount.ofTokens(1_100), Asset.ATN)))
                 .created()
                 .get(0);
+        network.runDue();
+        return created;
     }
 
     private ProjectState.Founded state(ProcessId project) {
@@ -238,7 +241,6 @@ class BountyJoiningTest {
                 "years,shop,churned|50|1,s1,no|age",
                 "age,shop,left|50|1,s1,no|churned",
                 "age,shop,churned|50|old,s1,no|age",
-                "age,shop,churned|50|1,s1,maybe|churned",
                 "age,shop,churned|18|1,s1,no|19 rows"
             })
     void join01AFileThatDoesNotFitIsRefusedBeforeAnyStake(String header, int rows, String lastLine, String named)
@@ -284,6 +286,49 @@ class BountyJoiningTest {
             town.network.run("a refusal", () -> town.events.toString().contains("DATA_WOULD_BE_SHARED"));
             assertThat(town.events).noneMatch(event -> event.contains("Locking"));
         }
+    }
+
+    @Test
+    void join01RowsOfAClassThatTheModelLacksAreLeftOutUnlessTheyAreMostOfTheFile() throws IOException {
+        List<String> notes = new ArrayList<>();
+        ParticipantConfig job = holder(table(HEADER, 50, "1,s1,maybe\n".repeat(3)));
+
+        assertThat(SolverBriefing.dryRun(client, bounty, job, notes::add).json())
+                .contains("\"rows\":50");
+        assertThat(notes).anyMatch(note -> note.contains("no class 'maybe' (3 rows), so those are left out"));
+
+        ParticipantConfig misspelt = holder(table(HEADER, 50, "1,s1,nein\n".repeat(51)));
+        assertThatThrownBy(() -> SolverBriefing.dryRun(client, bounty, misspelt, notes::add))
+                .hasMessageContainingAll("'nein'", "most of the data");
+    }
+
+    @Test
+    void join02ADryRunTellsOfTheFloorAndOfAnAbsentOwner() throws IOException {
+        BountyTerms offer = state(bounty).terms().bounty().orElseThrow().withFloor(new BountyFloor(600_000, 600));
+        ProcessId floored = create(state(bounty)
+                .terms()
+                .with(new Safeguards(false, Aggregation.APPEND, Optional.empty(), List.of(), Optional.of(offer))));
+
+        assertThat(SolverBriefing.dryRun(client, floored, holder(table(HEADER, 50, "")), note -> {})
+                        .text())
+                .contains(
+                        "the owner is away",
+                        "25 ATN for each 1% of the loss removed beyond the first 60.0%",
+                        "its 600 test rows remove 60.0%");
+    }
+
+    @Test
+    void join12AnAggregatorIsDueInTheFirstHalfOfABountysJoiningTime() {
+        var offer = new BountyTerms(Amount.ofTokens(1_000), 3, 600_000, "churned", List.of());
+        ProjectState.Founded waiting = state(create(state(bounty)
+                .terms()
+                .with(new Safeguards(false, Aggregation.APPEND, Optional.empty(), List.of(), Optional.of(offer)))));
+        var ticket = new RosterTicket(Role.AGGREGATOR, 0.9);
+
+        assertThat(ticket.isDue(waiting, waiting.stage().deadlineMillis() - 400_000, 1))
+                .isFalse();
+        assertThat(ticket.isDue(waiting, waiting.stage().deadlineMillis() - 300_000, 1))
+                .isTrue();
     }
 
     @Test

@@ -53,6 +53,17 @@ public final class BountyPhases {
                 phase(floor.aggregateMillis(), 0, longest));
     }
 
+    /** FIT-14: the same deadlines, with time for a holder to check the floor before it reveals. */
+    public static PhaseTimes withFloorCheck(Law law, PhaseTimes phases, long checkMillis) {
+        return new PhaseTimes(
+                phases.proposeMillis(),
+                phases.commitMillis(),
+                phase(phases.revealMillis(), checkMillis, law.get(Parameter.LONGEST_PHASE)),
+                phases.sealMillis(),
+                phases.openMillis(),
+                phases.aggregateMillis());
+    }
+
     private static long phase(long floor, long workMillis, long longest) {
         return Math.min(longest, Math.max(Math.max(floor, MIN_MILLIS), MARGIN * workMillis));
     }

@@ -24,6 +24,7 @@ import computer.autonet.protocol.task.Seat;
 import computer.autonet.protocol.task.TaskEvent;
 import computer.autonet.protocol.task.TaskResult;
 import computer.autonet.protocol.task.TaskTerms;
+import computer.autonet.protocol.task.Truth;
 import computer.autonet.protocol.task.Vote;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -121,6 +122,13 @@ public final class TaskHistory {
                 .reduce((earlier, later) -> later)
                 .map(seated -> List.copyOf(seated.keys().values()))
                 .orElse(List.of());
+    }
+
+    /** The first held-out set that was revealed, if any. */
+    Optional<Truth> revealedTruth() {
+        return events(TaskEvent.TruthRevealed.class)
+                .map(TaskEvent.TruthRevealed::truth)
+                .findFirst();
     }
 
     /** Those that were drawn. */

@@ -26,7 +26,10 @@ public record Provenance(Origin origin, Optional<JsonNode> training) {
                 "its solvers trained on their own data, so no single file gives this model"),
         DOWNLOAD(
                 "Downloaded from an Autonet network.",
-                "it was downloaded from a network, which does not know the data files or how they were read");
+                "it was downloaded from a network, which does not know the data files or how they were read"),
+        BOUNTY_OWNER(
+                "Trained with Autonet on a bounty's test rows alone, because the holders' model was worse.",
+                "a bounty's owner trained it on the test rows, outside the bounty's rounds");
 
         private final String introduction;
         private final String obstacle;

@@ -17,6 +17,10 @@ import java.util.Optional;
 public final class BountyTrees {
     public static final int RATE_MICROS = 300_000;
 
+    /** The owner's own training measures its loss after this many boosting steps each. */
+    public static final int OWNER_STEPS = 25;
+
+    private static final int MAX_OWNER_STEPS = 600;
     private static final int STEPS = 50;
     private static final int LEAVES = 8;
     private static final int BINS = 64;
@@ -34,7 +38,11 @@ public final class BountyTrees {
         ModelManifest old = created.manifest();
         int leaves = Math.min(LEAVES, TreeSettings.maxLeaves(old.schema(), BINS));
         int penalty = BoostingLoss.outputs(old.schema()) == 1 ? PENALTY_MILLIS : CLASS_PENALTY_MILLIS;
-        var settings = new TreeSettings(leaves, 10, BINS, penalty, 100, 70, 25, 0);
+        return constant(created, rows, new TreeSettings(leaves, 10, BINS, penalty, 100, 70, 25, 0));
+    }
+
+    private static SavedModel constant(SavedModel created, EncodedExamples rows, TreeSettings settings) {
+        ModelManifest old = created.manifest();
         var request = new ModelFamily.Request(old.preprocessing(), rows, rows.count(), Optional.empty(), 0);
         ModelManifest manifest = ClassWeights.of(old)
                 .applyTo(TreesFamily.design(request, settings, 1).manifest());
@@ -44,6 +52,23 @@ public final class BountyTrees {
         }
         float[] parameters = new TreeEnsemble(TreesFamily.shape(manifest), trees).toArray();
         return new SavedModel(manifest, created.frozen(), created.preprocessing(), Parameters.of(parameters));
+    }
+
+    /**
+     * The start of the owner's own training (FIT-12), with room for it. A model that only predicts a constant gives way to a new one
+     * with the usual settings for these rows.
+     */
+    public static SavedModel forOwner(SavedModel initial, EncodedExamples rows) {
+        SavedModel start = TreesFamily.usedSteps(initial) > 1
+                ? initial
+                : constant(initial, rows, new TreeDefaults(rows.schema(), rows.count()).settings());
+        int capacity = TreesFamily.usedSteps(start) + MAX_OWNER_STEPS;
+        return TreesFamily.withCapacity(start, Math.min(capacity, TreesFamily.maxCapacity(start.manifest())));
+    }
+
+    /** The boosting steps that the model has room for. */
+    public static int freeSteps(SavedModel model) {
+        return TreesFamily.shape(model.manifest()).capacity() - TreesFamily.usedSteps(model);
     }
 
     /** The best constant outputs for these rows. Two classes have one score, the second's log odds. */

@@ -10,7 +10,7 @@ import { projectLink } from './widgets.js';
 
 /**
  * A BountyRound of project.proto.
- * @typedef {{ round: number, removedMicros: string, holders: { holder: string, outcome: string, amount: string }[] }} Round
+ * @typedef {{ round: number, removedMicros: string, floorMicros: string, holders: { holder: string, outcome: string, amount: string }[] }} Round
  */
 
 /** The most that one request lists. */
@@ -29,16 +29,23 @@ const OUTCOMES = {
 /** @param {string} name a stranger's text */
 const column = name => el('bdi', { class: 'column' }, name);
 
+/** @param {string} micros */
+const percent = micros => `${(Number(micros) / 1e4).toFixed(1)}%`;
+
 /** @param {Summary} summary */
 function offer({ project, bounty, solverStake, rounds, roundsDone }) {
   if (!bounty) return undefined;
+  const floor = BigInt(bounty.nextFloorMicros);
+  const price = atn(BigInt(bounty.remainder) * 10_000n / (1_000_000n - floor));
   const terms = [
-    ['pay', `${atn(BigInt(bounty.remainder) / 100n)} ATN for each 1% of the loss removed in round ${roundsDone + 1} of ${rounds}`],
+    ...bounty.ownerAway ? [['owner', 'The owner is away, and no round can start until it returns. A worker stakes only then.']] : [],
+    ['pay', `${price} ATN for each 1% of the loss removed${floor ? ` beyond the first ${percent(bounty.nextFloorMicros)}` : ''} in round ${roundsDone + 1} of ${rounds}`],
     ['least stake', `${atn(solverStake)} ATN`],
     ['join', el('code', { class: 'command' }, `autonet worker --project ${processId(project)} --data mine.csv --keep-data-private`)],
   ];
   return facts([
     ['bounty', `${atn(bounty.amount)} ATN, of which ${atn(bounty.remainder)} is unpaid`],
+    ...bounty.floorRows ? [['floor', `the owner says that its ${bounty.floorRows} test rows remove ${percent(bounty.floorMicros)} of the initial loss, and pays only for more`]] : [],
     ['label', column(bounty.label)],
     ['columns', bounty.columns.length ? bounty.columns.map(name => [column(name), ' ']) : 'none: the data is a folder of images for each class'],
     ...bounty.open ? terms : [],
@@ -65,8 +72,9 @@ export async function openBounties() {
  */
 export function bountySection(summary, rounds) {
   if (!summary.bounty) return undefined;
-  const pay = rounds.flatMap(({ round, removedMicros, holders }) => holders.map(({ holder, outcome, amount }) =>
-    [person(holder), String(round), `${(Number(removedMicros) / 1e4).toFixed(1)}%`, atn(amount), OUTCOMES[outcome]]));
+  const pay = rounds.flatMap(({ round, removedMicros, floorMicros, holders }) => holders.map(({ holder, outcome, amount }) =>
+    [person(holder), String(round), percent(removedMicros), atn(amount),
+      `${OUTCOMES[outcome]}${outcome === 'HOLDER_OUTCOME_WEIGHTED' && Number(removedMicros) <= Number(floorMicros) ? ', but the model has not passed the floor' : ''}`]));
   return section('Bounty', offer(summary), summary.bounty.open ? advice() : undefined,
     pay.length ? records("Holders' pay", ['holder', '#round', '#loss removed by all', '#ATN', 'why'], pay) : undefined);
 }
