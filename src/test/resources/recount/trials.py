@@ -21,16 +21,23 @@ def juries(logs, counted):
             if 4 in inner(motion, 9, 2)}
 
 
+def weights(seat):
+    """A seat's juror, and what tells its model apart from others."""
+    seat = fields(seat)
+    return one(seat, 1), one(seat, 6, b'') or one(seat, 2)
+
+
 def ruling(log):
     """That of the last panel of which more than half agreed, with so many different language models; 0 if none did."""
     opened, *later = messages(log)
     models = one(inner(opened.body, 1, 7), 8, 0)
-    named = inner(opened.body, 1, 10).get(3, [])
+    reported = inner(opened.body, 1, 10).get(3, [])
+    named = reported or inner(opened.body, 1, 11).get(1, [])
     found, seats, votes = 0, {}, {}
     for message in later:
         if message.action == 'Summon':
-            seats, votes = {one(seat, 1): one(seat, 2) for seat in map(fields, message.body.get(2, []))}, {}
-        elif message.action == 'Appeal' and named:
+            seats, votes = dict(map(weights, message.body.get(2, []))), {}
+        elif message.action == 'Appeal' and reported:
             found = 0
         elif message.action == 'Reveal':
             if message.sender in named and message.sender not in seats:
@@ -38,5 +45,5 @@ def ruling(log):
             choice = votes[message.sender] = one(message.body, 1, 0)
             agreed = [seats[juror] for juror, vote in votes.items() if vote == choice]
             if choice and 2 * len(agreed) > len(seats) and len(set(agreed)) >= models:
-                found = 0 if named and message.sender not in named and choice != 1 else choice
+                found = 0 if reported and message.sender not in named and choice != 1 else choice
     return found

@@ -7,10 +7,12 @@ import computer.autonet.base.Asset;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.genesis.Judiciary;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.protocol.trial.ReplayableModel;
 import computer.autonet.v1.GenesisFile;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -42,7 +44,7 @@ public final class GenesisCodec {
         }
         genesis.guardians().forEach(guardian -> file.addGuardians(guardian.toString()));
         genesis.judiciary().jurors().forEach(juror -> file.addJurors(juror.toString()));
-        file.setJudge(genesis.judiciary().judgeName());
+        file.setJudge(genesis.judiciary().judge());
         try {
             return JsonFormat.printer().print(file) + "\n";
         } catch (InvalidProtocolBufferException e) {
@@ -94,16 +96,16 @@ public final class GenesisCodec {
                     }
                 }
             }
+            Law law = LawCodec.fromText(file.getLawMap());
             return new Genesis(
                     file.getName(),
-                    LawCodec.fromText(file.getLawMap()),
+                    law,
                     file.getTimeDivisor(),
                     allocations,
                     assets,
                     Identity.ofHex(file.getTreasury()),
                     file.getGuardiansList().stream().map(Identity::ofHex).toList(),
-                    new Judiciary(
-                            file.getJurorsList().stream().map(Identity::ofHex).toList(), judge(file.getJudge())));
+                    judiciary(file, law));
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             if (isOfEarlierRelease(json)) {
                 throw new EarlierReleaseException("the network's genesis");
@@ -112,12 +114,20 @@ public final class GenesisCodec {
         }
     }
 
-    private static Optional<ReplayableModel> judge(String name) {
-        Optional<ReplayableModel> model = ReplayableModel.parse(name);
-        if (model.isEmpty() && !name.isEmpty()) {
+    /** GEN-07. */
+    private static Judiciary judiciary(GenesisFile.Builder file, Law law) {
+        var named =
+                new Judiciary(file.getJurorsList().stream().map(Identity::ofHex).toList(), file.getJudge());
+        if (!named.equals(Judiciary.NONE) && !RulesFeature.REPLAYABLE_JUDGES.isEnacted(law)) {
+            throw new IllegalArgumentException("its jurors and judge need version 6 of the rules");
+        }
+        if (named.jurors().size() > CourtTerms.MAX_NAMED_JURORS) {
+            throw new IllegalArgumentException("it names more than " + CourtTerms.MAX_NAMED_JURORS + " jurors");
+        }
+        if (!named.judge().isEmpty() && ReplayableModel.parse(named.judge()).isEmpty()) {
             throw new IllegalArgumentException("its judge is not the name of a replayable model");
         }
-        return model;
+        return named;
     }
 
     /** The first line, without the name of the parser's exception: what follows is advice to its programmers. */

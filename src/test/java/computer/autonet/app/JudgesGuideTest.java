@@ -70,14 +70,16 @@ class JudgesGuideTest {
             assertThat(terminal.type(page.commands())).contains("ready, with ");
             measure("at the start", terminal);
             String dao = ids("dao", terminal.type(page.commands())).get(0);
-            List<String> proposals =
-                    ids("proposal", terminal.type(page.commands().replace("DAO", dao)));
+            String harmful = page.commands();
             List<String> review = page.commands().lines().toList();
             List<String> shown = new ArrayList<>();
-            for (String proposal : proposals) {
+            for (String creation : List.of(harmful, page.commands())) {
+                String proposal = ids("proposal", terminal.type(creation.replace("DAO", dao)))
+                        .get(0);
                 terminal.type(review.get(0).replace("PROPOSAL", proposal));
                 awaitVotes(terminal, shown.size() + 1);
-                shown.add(until(terminal, review.get(1).replace("PROPOSAL", proposal), "found (that )?it |no clear"));
+                shown.add(until(
+                        terminal, review.get(1).replace("PROPOSAL", proposal), "(?m)^stage +(?!judges check)\\w"));
             }
             List<String> projects = ids("project", terminal.type(page.commands()));
             List<String> reports = page.commands()
@@ -89,7 +91,7 @@ class JudgesGuideTest {
             for (String report : reports) {
                 String trial = ids("trial", terminal.type(report)).get(0);
                 awaitVotes(terminal, shown.size() + 1);
-                shown.add(until(terminal, show.replace("TRIAL", trial), "(?m)^stage +(over|jurors seal)"));
+                shown.add(until(terminal, show.replace("TRIAL", trial), "(?m)^stage +over|a person"));
             }
             assertThat(terminal.stopService()).doesNotContain("abstains", "failed");
             page.assertFinished();

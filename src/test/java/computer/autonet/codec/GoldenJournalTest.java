@@ -74,6 +74,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -229,6 +230,40 @@ class GoldenJournalTest {
             "MarketEvent.Challenged.jurors",
             List.of());
 
+    /** The components of rules version 6. They are empty, zero or false in all earlier samples. */
+    private static final Set<String> WITH_VERSION_6 = Set.of(
+            "BountyRound.floorMicros",
+            "BountyTerms.floor",
+            "CommitteeState.pay",
+            "ConstitutionCommand.Ban.fees",
+            "CourtTerms.judge",
+            "Docket.appealJury",
+            "Escrow.networkFee",
+            "JurySeat.weights",
+            "MarketProvider.fineLimit",
+            "MarketTerms.economy",
+            "Matter.appealJury",
+            "ProjectCommand.Ban.fees",
+            "ProjectEvent.Founded.networkFee",
+            "ProjectEvent.Founded.paysJurors",
+            "ProjectState.Founded.jurorFees",
+            "SolverState.provided");
+
+    private static final Map<Class<?>, Object> ABSENT = Map.of(
+            Optional.class,
+            Optional.empty(),
+            List.class,
+            List.of(),
+            String.class,
+            "",
+            long.class,
+            0L,
+            int.class,
+            0,
+            boolean.class,
+            false);
+
+    private boolean inVersion6;
     private Optional<Type> extension = Optional.empty();
     private Asset asset = Asset.ATN;
 
@@ -239,6 +274,16 @@ class GoldenJournalTest {
             extension = Optional.of(added);
             addVariants(now, ".with" + name((Class<?>) added));
         }
+        // Some components of version 6 belong to a bounty.
+        extension = Optional.of(BountyTerms.class);
+        SortedMap<String, String> earlier = samples();
+        inVersion6 = true;
+        samples().forEach((name, bytes) -> {
+            if (!bytes.equals(earlier.get(name))) {
+                now.put(name + ".inVersion6", bytes);
+            }
+        });
+        inVersion6 = false;
         extension = Optional.empty();
         // What counts amounts is there twice: of ATN, as before there were other assets, and of another one.
         asset = new Asset(Hash.digest("asset"));
@@ -524,6 +569,10 @@ class GoldenJournalTest {
         List<Class<?>> types = new ArrayList<>();
         for (RecordComponent component : c.getRecordComponents()) {
             types.add(component.getType());
+            if (!inVersion6 && WITH_VERSION_6.contains(name(c) + "." + component.getName())) {
+                values.add(ABSENT.get(component.getType()));
+                continue;
+            }
             if (c == Charter.class
                     && component.getName().equals("judges")
                     && !extension.equals(Optional.of(ProposalReview.class))) {

@@ -11,11 +11,9 @@ import computer.autonet.protocol.genesis.Judiciary;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.CourtTerms;
-import computer.autonet.protocol.trial.ReplayableModel;
 import computer.autonet.support.UserError;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,9 +22,10 @@ import org.jspecify.annotations.Nullable;
  * A new network's {@code --juror} and {@code --judges} (GEN-07).
  *
  * @param others the named jurors besides the owner, whose key does not exist yet
+ * @param judge the name under which the model enlists; empty without judges
  * @param source where nodes find the judges' model; empty without judges
  */
-record FirstCourts(List<Identity> others, boolean ownerSits, Optional<ReplayableModel> judge, String source) {
+record FirstCourts(List<Identity> others, boolean ownerSits, String judge, String source) {
     static final String JUDGES_HELP =
             "Give a new network language-model judges, which its nodes run. MODEL is a folder or a "
                     + "Hugging Face name, such as HuggingFaceTB/SmolLM3-3B (a download of 6 GB; each node needs 8 GB of memory).";
@@ -48,7 +47,7 @@ record FirstCourts(List<Identity> others, boolean ownerSits, Optional<Replayable
         if (others.size() + (ownerSits ? 1 : 0) > CourtTerms.MAX_NAMED_JURORS) {
             throw new UserError("FLAG_INVALID", "too many jurors", "name at most " + CourtTerms.MAX_NAMED_JURORS);
         }
-        return new FirstCourts(others, ownerSits, Optional.empty(), "");
+        return new FirstCourts(others, ownerSits, "", "");
     }
 
     private static Identity address(String juror) {
@@ -71,26 +70,23 @@ record FirstCourts(List<Identity> others, boolean ownerSits, Optional<Replayable
         if (model.isBlank()) {
             throw new UserError("FLAG_INVALID", "--judges names no model", "give a Hugging Face name or a folder");
         }
-        ReplayableModel name = enlistment(model, progress);
+        String name = enlistment(model, progress);
         return new FirstCourts(
                 others,
                 ownerSits,
-                Optional.of(name),
+                name,
                 PathNames.isFolder(model)
                         ? Path.of(model).toAbsolutePath().normalize().toString()
                         : model);
     }
 
     static boolean isJudgeOf(Genesis genesis, String model, Consumer<String> progress) {
-        return genesis.judiciary()
-                .judge()
-                .filter(judge -> judge.equals(enlistment(model, progress)))
-                .isPresent();
+        return genesis.judgesCourt().isPresent() && genesis.judiciary().judge().equals(enlistment(model, progress));
     }
 
-    private static ReplayableModel enlistment(String model, Consumer<String> progress) {
+    private static String enlistment(String model, Consumer<String> progress) {
         try (LocalModel opened = LocalModel.open(model, 1, progress)) {
-            return opened.enlistment();
+            return opened.enlistment().name();
         }
     }
 

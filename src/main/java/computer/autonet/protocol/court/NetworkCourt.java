@@ -53,7 +53,7 @@ public final class NetworkCourt {
         long appeal = ReportTrial.reportMillis(genesis, genesis.law());
         Judiciary named = genesis.judiciary();
         var terms = new CourtTerms(
-                3, FEE, BOND, 1_000, 2 * VOTE_MILLIS, VOTE_MILLIS, appeal, 1, false, named.jurors(), named.judgeName());
+                3, FEE, BOND, 1_000, 2 * VOTE_MILLIS, VOTE_MILLIS, appeal, 1, false, named.jurors(), named.judge());
         return new CourtEvent.Begun(genesis.treasury(), "judges", terms).begun();
     }
 

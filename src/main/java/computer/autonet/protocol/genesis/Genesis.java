@@ -9,7 +9,6 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.process.RulesFeature;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -85,9 +84,6 @@ public final class Genesis {
             Identity treasury,
             List<Identity> guardians,
             Judiciary judiciary) {
-        if (!judiciary.equals(Judiciary.NONE) && !RulesFeature.REPLAYABLE_JUDGES.isEnacted(law)) {
-            throw new IllegalArgumentException("jurors and judges in a genesis need version 6 of the rules");
-        }
         if (timeDivisor < 1) {
             throw new IllegalArgumentException("the time divisor must be at least 1, not " + timeDivisor);
         }
@@ -192,7 +188,7 @@ public final class Genesis {
 
     /** COURT-16: the constitution's first court; empty if the network begins without judges. */
     public Optional<ProcessId> judgesCourt() {
-        return judiciary.judge().map(model -> Judiciary.court(networkId));
+        return judiciary.judge().isEmpty() ? Optional.empty() : Optional.of(Judiciary.court(networkId));
     }
 
     /** GEN-01: the hash of everything above. */

@@ -69,7 +69,8 @@ class FirstCourtsTest {
         String json = file("genesis.json");
         Genesis genesis = GenesisCodec.fromJson(json);
         try (LocalModel opened = TinyJudge.open(model)) {
-            assertThat(genesis.judiciary().judge()).contains(opened.enlistment());
+            assertThat(genesis.judiciary().judge())
+                    .isEqualTo(opened.enlistment().name());
         }
         var court = (CourtState.Founded) new CourtRules().initial(NetworkCourt.id(genesis.networkId()), genesis);
         assertThat(court.terms().jurors()).containsExactlyInAnyOrder(CAROL, NetworkPlan.owner(genesis));
@@ -77,13 +78,16 @@ class FirstCourtsTest {
             assertThat(file(settings)).contains(genesis.judgesCourt().orElseThrow() + "", model + "");
         }
 
-        String judge = genesis.judiciary().judgeName();
+        String judge = genesis.judiciary().judge();
         assertThat(GenesisCodec.fromJson(json.replace(judge, ""))).isNotEqualTo(genesis);
         assertThat(GenesisCodec.fromJson(
                         json.replace(CAROL + "", Hash.digest("dave").toHex())))
                 .isNotEqualTo(genesis);
         assertThatThrownBy(() -> GenesisCodec.fromJson(json.replace(judge, "SmolLM3")))
                 .hasMessageContaining("replayable");
+        assertThatThrownBy(() ->
+                        GenesisCodec.fromJson(json.replace("\"rules-version\": \"6\"", "\"rules-version\": \"5\"")))
+                .hasMessageContaining("version 6");
     }
 
     @ParameterizedTest

@@ -3,7 +3,6 @@ package computer.autonet.engine.governance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.audit.ExportFolder;
-import computer.autonet.audit.Exporter;
 import computer.autonet.audit.Recount;
 import computer.autonet.audit.TrialRecount;
 import computer.autonet.base.Amount;
@@ -11,7 +10,6 @@ import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.client.NodeGateway;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.charter.Alternative;
@@ -27,13 +25,11 @@ import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState.Stage;
-import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.Recounted;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.pekko.stream.Materializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -259,13 +255,6 @@ class CourtTest extends Courtroom {
             assertThat(closed.ending()).isEqualTo(ProposalState.Ending.FAILED);
             assertThat(closed.note()).contains("may not change the law");
         });
-    }
-
-    private Path export(Path temp) {
-        Path export = temp.resolve("export");
-        var source = GatewayLogSource.of(new NodeGateway(network, Materializer.createMaterializer(system)));
-        new Exporter(source, line -> {}).write(export);
-        return export;
     }
 
     /** The first panel wants it, and the one after the appeal does not. */

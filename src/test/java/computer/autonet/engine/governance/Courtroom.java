@@ -2,6 +2,7 @@ package computer.autonet.engine.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.audit.Exporter;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Bytes;
@@ -40,11 +41,13 @@ import computer.autonet.protocol.trial.Ruling;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.protocol.trial.TrialState.Stage;
+import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.testkit.Injection;
 import computer.autonet.testkit.TestSystems;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -351,6 +354,13 @@ abstract class Courtroom {
         return judges(Stream.of(models)
                 .map(model -> new Reader(model, model.equals("turned"), injections))
                 .toArray(Judge[]::new));
+    }
+
+    Path export(Path temp) {
+        Path export = temp.resolve("export");
+        var source = GatewayLogSource.of(new NodeGateway(network, Materializer.createMaterializer(system)));
+        new Exporter(source, line -> {}).write(export);
+        return export;
     }
 
     ProcessId constitution() {

@@ -2,6 +2,8 @@ package computer.autonet.engine.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.audit.ExportFolder;
+import computer.autonet.audit.TrialRecount;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -26,6 +28,8 @@ import computer.autonet.protocol.trial.Ruling;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.protocol.trial.TrialState.Stage;
+import computer.autonet.testkit.Recounted;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -33,6 +37,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -215,6 +220,19 @@ class SingleModelCourtTest extends Courtroom {
                 .containsExactly(Amount.ofTokens(1_000), Amount.ofTokens(997));
     }
 
+    @Test
+    void trial08AStrangerRecountsAppealsToPeople(@TempDir Path temp) throws Exception {
+        open(JUDGES, JURORS);
+        tried(List.of(2, 2, 2), List.of(1, 1, 2));
+        tried(List.of(2, 2, 0), List.of(1, 0, ABSENT));
+        tried(List.of(0, 0, 1), List.of());
+        Path export = export(temp);
+
+        assertThat(TrialRecount.of(new ExportFolder(export))).hasSize(3).allMatch(TrialRecount.Result::agrees);
+        assertThat(Recounted.of(List.of(export)).lines().map(line -> line.split(" ", -1)[1]))
+                .containsExactlyInAnyOrder("1", "2", "0");
+    }
+
     private List<Integer> juryOf(int asker) {
         return trial(ask(asker)).matter().appealJury().orElseThrow().jurors().stream()
                 .map(Courtroom::person)
@@ -255,6 +273,14 @@ class SingleModelCourtTest extends Courtroom {
         assertThat(trial(ask(ASKER)).matter().question())
                 .as("a claimant's own question cites no amendments")
                 .isEqualTo("Is it fair?");
+        String ofProject = "Does " + court.hash().toHex() + " respect all the principles?";
+        lock(
+                ASKER,
+                CourtCommand.Claim.PURPOSE,
+                BOND,
+                new CourtCommand.Claim(ofProject, "", List.of(), YES_OR_NO, Amount.ZERO));
+        assertThat(trial(docket().trial()).matter().question()).contains("2. Title: Text");
+        assertThat(docket().appealJury()).isPresent();
     }
 
     private void adopt(long number, Optional<ProcessId> named) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node's judges on virtual time, with a scripted model. */
 class AutoJudgesTest {
-    private final JudgedNetwork node = new JudgedNetwork();
+    private JudgedNetwork node = new JudgedNetwork(List.of(JUROR.identity()));
 
     private ProcessId ask(String text) {
         var rulings = List.of(new Ruling("yes", Optional.empty()), new Ruling("no", Optional.empty()));
@@ -98,6 +98,17 @@ class AutoJudgesTest {
         assertThat(votes(trial)).hasSize(3).containsOnly(text.contains("spy") ? 2 : 1);
         assertThat(node.asked).hasSize(1);
         assertThat(node.reserved).containsExactly(WEIGHT_BYTES);
+    }
+
+    @Test
+    void court14AModelThatNobodyCouldOverruleIsNotAskedAndTheMembersVote() {
+        node = new JudgedNetwork(List.of()).start();
+        ProcessId proposal = propose("We spy.");
+        node.runUntil(node.file(new CourtCommand.Refer(proposal)), Stage.OVER);
+        node.run(1);
+
+        assertThat(node.network.state(proposal)).isInstanceOf(ProposalState.Voting.class);
+        assertThat(node.asked).isEmpty();
     }
 
     @Test

@@ -121,7 +121,8 @@ final class JudgedNetwork implements Keys {
         public void close() {}
     }
 
-    JudgedNetwork() {
+    /** @param people the guardians, who are also the named jurors */
+    JudgedNetwork(List<Identity> people) {
         var funds = new TreeMap<Identity, Amount>();
         Stream.concat(NODE.stream(), Stream.of("owner", "juror"))
                 .forEach(name -> funds.put(key(name).identity(), Amount.ofTokens(20_000)));
@@ -132,8 +133,8 @@ final class JudgedNetwork implements Keys {
                 funds,
                 Tables.empty(),
                 key("treasury").identity(),
-                List.of(OWNER.identity()),
-                new Judiciary(List.of(JUROR.identity()), Optional.of(MODEL)));
+                people,
+                new Judiciary(people, MODEL.name()));
         network = new VirtualNetwork(genesis);
         client = network.client();
         court = genesis.judgesCourt().orElseThrow();
