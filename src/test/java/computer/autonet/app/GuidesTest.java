@@ -183,7 +183,7 @@ class GuidesTest {
         List<String> checks =
                 page.commands().replace("PROJECT", project).lines().toList();
         assertThat(terminal.type(checks.get(0)))
-                .contains("bill_length_mm", project + " --data mine.csv --keep-data-private");
+                .contains("months", "200 test rows remove", project + " --data mine.csv --keep-data-private");
         assertThat(GuideTerminal.finish(terminal.start(checks.get(1)))).contains("readable by anyone", "the data fits");
         List<Forked> holders = new ArrayList<>();
         for (String line : page.commands().replace("PROJECT", project).lines().toList()) {
@@ -193,9 +193,7 @@ class GuidesTest {
         page.assertShows(GuideTerminal.finish(holders.get(0)));
         GuideTerminal.finish(holders.get(1));
         page.assertShows(GuideTerminal.finish(owner));
-        assertThat(terminal.type(page.commands()))
-                .contains("Adelie", "Chinstrap", "Gentoo")
-                .containsPattern("holds +true");
+        assertThat(terminal.type(page.commands())).contains("yes", "no").containsPattern("holds +true");
         page.assertFinished();
     }
 
