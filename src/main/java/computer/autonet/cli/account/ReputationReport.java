@@ -10,11 +10,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** An identity's record as a provider in all markets, for {@code account show}. */
-final class ReputationReport {
+public final class ReputationReport {
     private ReputationReport() {}
 
     /** Adds nothing for an identity without a record. */
-    static void addTo(Report report, Session session, Hash owner) {
+    public static void addTo(Report report, Session session, Hash owner) {
         if (!RulesFeature.REPUTATION.isEnacted(session.await(session.client().law()))) {
             return;
         }

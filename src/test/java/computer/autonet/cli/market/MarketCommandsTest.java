@@ -132,8 +132,8 @@ class MarketCommandsTest {
             assertThat(console(network, "ListStakes", "rival")
                             .at("/pending/0/amount")
                             .asText())
-                    .as("0.344 ATN less the royalty")
-                    .isEqualTo(Amount.parseTokens("0.2752").units().toString());
+                    .as("0.344 ATN less the royalty and the fee")
+                    .isEqualTo(Amount.parseTokens("0.269696").units().toString());
         }
     }
 

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.base.HostPort;
 import computer.autonet.base.Tables;
+import computer.autonet.cli.account.ReputationReport;
 import computer.autonet.cli.market.MarketReport;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketBuyer;
@@ -22,6 +24,8 @@ import computer.autonet.port.market.MarketModel;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.service.work.SellingNetwork.Machine;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
 import computer.autonet.testkit.SizedModels;
 import java.time.Duration;
 import java.util.List;
@@ -51,6 +55,19 @@ class SellersAndBuyersTest {
                 .offer()
                 .price()
                 .toString();
+    }
+
+    /** What {@code account show} adds. */
+    private Report shown(Machine seller) {
+        var session = new Session(
+                net.network.gateway(),
+                new HostPort("127.0.0.1", 1),
+                Duration.ofMinutes(1),
+                net.network.clock,
+                () -> {});
+        var report = new Report();
+        ReputationReport.addTo(report, session, seller.address());
+        return report;
     }
 
     private TabMarket job(MarketClient market) {
@@ -156,6 +173,9 @@ class SellersAndBuyersTest {
                     .map(ProviderQuote::provider)
                     .containsExactly(restarted.address());
             assertThat(MarketReport.offers(second).json()).containsOnlyOnce("\"avoided\":true");
+            assertThat(shown(restarted).json())
+                    .contains(net.court.toString(), first.id().toString(), "\"count\":1");
+            assertThat(shown(honest).has("provider record")).isFalse();
         }
     }
 
