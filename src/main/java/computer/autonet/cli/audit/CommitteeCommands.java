@@ -1,10 +1,14 @@
 package computer.autonet.cli.audit;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.Risk;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.committee.SignedCertificate;
@@ -123,8 +127,8 @@ public final class CommitteeCommands implements Runnable {
             name = "join",
             mixinStandardHelpOptions = true,
             description = {
-                "Lock a stake and enrol; the identity needs registered keys for vrf and chain.",
-                "A node that runs a coordinator joins and performs validator duties automatically."
+                "Lock a stake and become a validator. Registers keys for vrf and chain if the identity has none.",
+                "Then run worker --auto --role coordinator, which does a validator's duties and earns its pay."
             },
             footer = "Example: autonet committee join --as alice")
     int join(
@@ -142,10 +146,27 @@ public final class CommitteeCommands implements Runnable {
             Amount stake = amount == null
                     ? session.await(session.client().at(Freshness.FIXED).law()).amount(Parameter.COMMITTEE_STAKE)
                     : Parse.amount(amount);
+            registerMissingKeys(session, key);
             var lock = CommitteeCommand.Enrol.stake(committee(session), stake, session.nowMillis());
             output.print(Reports.applied(session.submit(key, lock)).with("staked", stake));
+            output.progress(
+                    "to do a validator's duties, keep this running: autonet worker --auto --role coordinator --as "
+                            + signer.name());
         }
         return 0;
+    }
+
+    private static void registerMissingKeys(Session session, SigningKey key) {
+        AccountState account = session.await(
+                        session.client().account(key.identity().address()))
+                .state();
+        Hash network = session.await(session.client().network()).id();
+        for (KeyUse use : List.of(KeyUse.VRF, KeyUse.CHAIN)) {
+            // A key that its owner revoked is not replaced unasked.
+            if (account.keys(use).changes().isEmpty()) {
+                session.submit(key, AccountCommand.RegisterKey.derived(use, key, network, 0));
+            }
+        }
     }
 
     @Command(

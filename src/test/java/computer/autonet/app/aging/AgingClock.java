@@ -16,6 +16,10 @@ final class AgingClock extends MachineClock {
     private final long startMillis;
     private final List<Poll> polls = new ArrayList<>();
 
+    /** The tasks that came due during a sleep. */
+    private final List<Runnable> overdue = new ArrayList<>();
+
+    private boolean suspended;
     private boolean metered;
     private long cpuNanos;
 
@@ -32,9 +36,28 @@ final class AgingClock extends MachineClock {
 
     @Override
     protected void run(Runnable task) {
+        if (suspended) {
+            overdue.add(task);
+            return;
+        }
         cpuNanos -= threadNanos();
         task.run();
         cpuNanos += threadNanos();
+    }
+
+    /** Freezes the program, as closing a laptop does. None of its tasks may be running. */
+    void suspend() {
+        suspended = true;
+    }
+
+    void resume() {
+        suspended = false;
+        overdue.forEach(task -> schedule(0, task));
+        overdue.clear();
+    }
+
+    boolean isSuspended() {
+        return suspended;
     }
 
     private long threadNanos() {

@@ -15,6 +15,7 @@ import computer.autonet.protocol.constitution.ConstitutionGuard;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.process.Input;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,11 +27,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The node of an {@link AgingNetwork}: it hosts all processes and blobs, and never fails. */
+/** The node of an {@link AgingNetwork}: it hosts all processes and blobs, and can restart, but loses nothing. */
 final class AgingLedger extends SimulatedLedger<MappedProcess<?, ?, ?>> {
     final Map<Hash, byte[]> blobs = new ConcurrentHashMap<>();
     final ByteArena journal;
     final LedgerAudit audit = new LedgerAudit(this);
+
+    final IncomeBook income = new IncomeBook(this);
 
     /** The disks of the running validators, which stand for those of a cluster's nodes. */
     final List<SnapshotStore> stateSources = new ArrayList<>();
@@ -42,6 +45,8 @@ final class AgingLedger extends SimulatedLedger<MappedProcess<?, ?, ?>> {
     private final Map<ProcessId, Set<Runnable>> watchers = new HashMap<>();
     private final Set<AgingClock> sleepers = new LinkedHashSet<>();
     private long lastEntryMillis;
+    private long epoch = 1;
+    private boolean down;
 
     AgingLedger(long seed, Genesis genesis, Path file) {
         super(seed, genesis);
@@ -50,7 +55,30 @@ final class AgingLedger extends SimulatedLedger<MappedProcess<?, ?, ?>> {
 
     @Override
     protected MappedProcess<?, ?, ?> open(ProcessId id) {
-        return new MappedProcess<>(id, KindCodec.of(id.kind()).kernel(genesis, guard), journal);
+        return new MappedProcess<>(id, KindCodec.of(id.kind()).kernel(genesis, guard), journal, () -> epoch);
+    }
+
+    @Override
+    protected boolean isDown(ProcessId id) {
+        return down;
+    }
+
+    boolean isDown() {
+        return down;
+    }
+
+    /** Stops the node, which breaks every watch, and starts it again after a time. */
+    void restart(long awayMillis) {
+        down = true;
+        watchers.values().forEach(listeners -> listeners.forEach(Runnable::run));
+        after(awayMillis, () -> {
+            down = false;
+            epoch++;
+            for (MappedProcess<?, ?, ?> host : List.copyOf(hosts.values())) {
+                host.deadlineMillis().ifPresent(due -> offer(host.id, new Input.Tick(due)));
+                alarm(host);
+            }
+        });
     }
 
     @Override
@@ -58,6 +86,7 @@ final class AgingLedger extends SimulatedLedger<MappedProcess<?, ?, ?>> {
         Object before = host.domain();
         host.apply(persist(host, draft));
         audit.recorded(host.id, before, draft, host.domain());
+        income.recorded(host.id, before, draft);
         for (Event event : draft.events()) {
             if (event instanceof AccountEvent.Created created
                     && created.process().kind() == Kind.PROJECT) {

@@ -14,8 +14,10 @@ import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.account.Lock;
 import computer.autonet.protocol.committee.CommitteeCommand;
+import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.NetworkCourt;
@@ -52,6 +54,12 @@ import java.util.stream.Stream;
 final class AgingNetwork implements AutoCloseable {
     static final SigningKey OWNER = Ed25519Key.ofSeed(Hash.digest("aging/owner").toArray());
 
+    /** A second guardian, which decides reports of the owner's projects. */
+    static final SigningKey JUROR = Ed25519Key.ofSeed(Hash.digest("aging/juror").toArray());
+
+    static final SigningKey REPORTER =
+            Ed25519Key.ofSeed(Hash.digest("aging/reporter").toArray());
+
     /** A solver gets an invitation's default. Without reuse, none of these covers the stakes of two days. */
     private static final Map<Role, Long> GRANTS =
             Map.of(Role.SOLVER, 600L, Role.COORDINATOR, 3_000L, Role.AGGREGATOR, 2_500L);
@@ -60,7 +68,10 @@ final class AgingNetwork implements AutoCloseable {
     private static final Map<Role, Integer> STAFF = Map.of(Role.SOLVER, 4, Role.COORDINATOR, 4, Role.AGGREGATOR, 2);
 
     static final List<Role> ROLES = List.of(Role.COORDINATOR, Role.SOLVER, Role.AGGREGATOR);
-    private static final Duration STALL = Duration.ofHours(6);
+
+    /** So that the usual staff is awake at every hour. */
+    private static final List<Role> NIGHT_SHIFT = List.of(Role.COORDINATOR, Role.COORDINATOR, Role.SOLVER);
+
     private static final int MAX_VIOLATIONS = 20;
 
     final AgingLedger ledger;
@@ -72,6 +83,8 @@ final class AgingNetwork implements AutoCloseable {
     /** Solvers with data of their own, which run only for a bounty. */
     final List<WorkerMachine> holders = new ArrayList<>();
 
+    final SleepSchedule sleep = new SleepSchedule(this);
+
     private final List<WorkerMachine> everybody = new ArrayList<>();
 
     private final DispatchingTrainer trainer = DispatchingTrainer.withLazyPyTorch(1);
@@ -80,6 +93,7 @@ final class AgingNetwork implements AutoCloseable {
     /** Empty if no worker sells computation. */
     private final Optional<ProcessId> court;
 
+    private Duration stall = Duration.ofHours(6);
     private int finished;
     private int reported;
 
@@ -95,12 +109,16 @@ final class AgingNetwork implements AutoCloseable {
                 "aging-" + seed,
                 KnownVersions.latest(),
                 1,
-                new TreeMap<>(Map.of(OWNER.identity(), Amount.ofTokens(100_000_000))),
+                new TreeMap<>(Map.of(
+                        OWNER.identity(), Amount.ofTokens(100_000_000), REPORTER.identity(), Amount.ofTokens(100))),
                 Tables.empty(),
                 new Identity(Hash.digest("aging/treasury")),
-                List.of(OWNER.identity()));
+                List.of(OWNER.identity(), JUROR.identity()));
         ledger = new AgingLedger(seed, genesis, folder.resolve("journal"));
         court = NetworkCourt.of(genesis).filter(id -> selling);
+        ledger.host(ledger.account(REPORTER.identity()));
+        ledger.income.add(REPORTER.identity(), "reporter");
+        ledger.income.add(JUROR.identity(), "juror");
         var clock = new AgingClock(ledger);
         terminal = new NetworkClient(new InstantGateway(ledger, clock).api(), Witness.NONE, clock);
         for (Role role : ROLES) {
@@ -110,13 +128,32 @@ final class AgingNetwork implements AutoCloseable {
         }
     }
 
+    /** Adds workers, and lets all but one of each role sleep from now on. The first validator stakes twice the minimum. */
+    void beginNights() {
+        NIGHT_SHIFT.forEach(role -> invite(role).start());
+        SigningKey large = workers.get(0).key;
+        ProcessId account = ledger.account(large.identity());
+        for (KeyUse use : List.of(KeyUse.VRF, KeyUse.CHAIN)) {
+            if (ledger.accountOf(large.identity()).keys(use).now().isEmpty()) {
+                submit(large, account, AccountCommand.RegisterKey.derived(use, large, ledger.genesis.networkId(), 0));
+            }
+        }
+        submit(
+                large,
+                account,
+                CommitteeCommand.Enrol.stake(ledger.committee(), Amount.ofTokens(1_000), ledger.nowMillis()));
+        // Work may have to wait for several mornings.
+        stall = Duration.ofDays(3);
+        sleep.begin();
+    }
+
     /** Funds a new worker, which is not started yet. */
     WorkerMachine invite(Role role) {
-        return fund(role, workers);
+        return fund(role, workers, role.label());
     }
 
     void inviteHolder() {
-        fund(Role.SOLVER, holders);
+        fund(Role.SOLVER, holders, "data holder");
     }
 
     /** Reads its blobs directly from the node. */
@@ -126,13 +163,14 @@ final class AgingNetwork implements AutoCloseable {
         return trainer.withBlobs(blobs);
     }
 
-    private WorkerMachine fund(Role role, List<WorkerMachine> group) {
+    private WorkerMachine fund(Role role, List<WorkerMachine> group, String title) {
         var worker =
                 new WorkerMachine(ledger, role, everybody.size(), trainer(), court.filter(id -> role == Role.SOLVER));
         Identity identity = worker.key.identity();
         group.add(worker);
         everybody.add(worker);
         ledger.audit.addWorker(identity);
+        ledger.income.add(identity, title);
         submit(
                 OWNER,
                 ledger.account(OWNER.identity()),
@@ -189,7 +227,11 @@ final class AgingNetwork implements AutoCloseable {
     /** Runs until every open project has published and settled all its rounds, and has returned the rest of its budget. */
     void finishProjects() {
         for (ProcessId project : List.copyOf(ledger.openProjects)) {
+            long start = ledger.nowMillis();
             ProjectState.Founded state = finish(project);
+            if (ledger.nowMillis() - start > Duration.ofHours(1).toMillis()) {
+                ledger.audit.count("projects that waited over an hour");
+            }
             assertThat(state.countedRounds())
                     .as("rounds of %s", project)
                     .isEqualTo(state.terms().rounds());
@@ -207,6 +249,18 @@ final class AgingNetwork implements AutoCloseable {
         return project(project);
     }
 
+    /** Whether the validators that are awake can make checkpoints and beacons. */
+    boolean hasQuorum() {
+        CommitteeState validators = ledger.validators();
+        List<Identity> awake = workers.stream()
+                .filter(WorkerMachine::isAwake)
+                .map(worker -> worker.key.identity())
+                .filter(validators.electorate()::contains)
+                .toList();
+        return validators.isQuorum(awake)
+                && 3 * awake.size() >= 2 * validators.electorate().size();
+    }
+
     ProjectState.Founded project(ProcessId id) {
         return ledger.read(id, ProjectState.Founded.class).orElseThrow();
     }
@@ -219,10 +273,24 @@ final class AgingNetwork implements AutoCloseable {
 
     void pass(Duration time) {
         long end = ledger.nowMillis() + time.toMillis();
-        while (ledger.step(end)) {
+        while (step(end)) {
             reportViolations();
         }
         ledger.skip(Math.max(0, end - ledger.nowMillis()));
+    }
+
+    /** Runs the next event, bedtime or morning; false if none is due by {@code untilMillis}. */
+    private boolean step(long untilMillis) {
+        sleep.turn();
+        long change = sleep.nextMillis();
+        if (ledger.step(Math.min(untilMillis, change))) {
+            return true;
+        }
+        if (change > untilMillis) {
+            return false;
+        }
+        ledger.skip(Math.max(0, change - ledger.nowMillis()));
+        return true;
     }
 
     void until(String what, ProcessId project, Predicate<ProjectState.Founded> reached) {
@@ -234,10 +302,10 @@ final class AgingNetwork implements AutoCloseable {
     }
 
     void until(String what, BooleanSupplier reached) {
-        long end = ledger.nowMillis() + STALL.toMillis();
+        long end = ledger.nowMillis() + stall.toMillis();
         while (!reached.getAsBoolean()) {
-            if (!ledger.step(end)) {
-                throw new AssertionError(report("stalled: waited " + STALL.toHours() + " hours for " + what));
+            if (!step(end)) {
+                throw new AssertionError(report("stalled: waited " + stall.toHours() + " hours for " + what));
             }
             reportViolations();
         }

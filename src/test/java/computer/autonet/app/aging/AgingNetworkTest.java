@@ -39,13 +39,19 @@ class AgingNetworkTest {
 
     @Test
     void batchJobsBountiesAndCancellationsPayForFinishedWorkAndRefundTheRest() throws IOException {
-        assertThat(new Workload(1, 1, 2, 5).verify(1, folder, 1))
+        assertThat(new Workload(1, 1, 2, 6, false).verify(1, folder, 1))
                 .contains(
                         "1 batch jobs",
                         "1 bounties",
+                        "1 upheld reports",
                         "1 cancelled bounties",
                         "1 cancellations (joining)",
                         "1 cancellations (training)");
+    }
+
+    @Test
+    void workersThatSleepEveryNightGainWhileTheNodeRestarts() throws IOException {
+        assertThat(new Workload(8, 32, 4, 0, true).verify(1, folder, 1)).contains("sleeps", "node restarts");
     }
 
     @Test

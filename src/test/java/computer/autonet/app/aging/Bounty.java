@@ -140,6 +140,14 @@ final class Bounty {
         return new JobOutcome(cancels ? "cancelled bounties" : "bounties", id, bytes);
     }
 
+    /** Only creates it, so that it waits for holders with its whole budget. */
+    ProcessId post() {
+        var owner = new Program(WorkerDisk.empty().work(), (who, role, event) -> {});
+        ProcessId id = create(owner);
+        owner.end();
+        return id;
+    }
+
     private ProcessId create(Program owner) {
         var listed = ListedColumns.of(Preprocessing.from(recipe.initial().preprocessing()));
         ProjectTerms terms = ProjectTerms.withBounty(

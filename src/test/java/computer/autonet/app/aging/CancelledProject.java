@@ -48,6 +48,7 @@ record CancelledProject(AgingNetwork network) {
     /** Cancels in this phase, or in a later one if a single event of the simulation has covered it. */
     JobOutcome run(Phase wanted) throws IOException {
         var payments = new JobPayments(network);
+        boolean disturbed = !network.workers.stream().allMatch(WorkerMachine::isAwake);
         ProcessId id = network.launch(ROUNDS);
         network.until(
                 "the budget of " + id,
@@ -57,7 +58,11 @@ record CancelledProject(AgingNetwork network) {
         long bytes = close(network, id);
 
         ProjectState.Founded end = network.finish(id);
-        int rounds = cancelled.models().size() + (cancelled.stage().hasAttempt() ? 1 : 0);
+        // The last attempt can fail because a worker is down or asleep.
+        boolean published = end.summaries().stream()
+                .skip(cancelled.summaries().size())
+                .noneMatch(summary -> summary.voided().isPresent() && disturbed);
+        int rounds = cancelled.models().size() + (cancelled.stage().hasAttempt() && published ? 1 : 0);
         assertThat(end.settledRound())
                 .as("final rounds of %s", id)
                 .isEqualTo(rounds)

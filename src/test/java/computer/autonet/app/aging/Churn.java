@@ -4,8 +4,9 @@ import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.role.Role;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /**
  * Disturbs one worker at a time while projects run. Every incident hits every role before any is repeated. The first worker of each role
@@ -22,7 +23,11 @@ final class Churn {
         /** It finishes its duties and leaves, and a newcomer replaces it. */
         DEPARTURE,
         /** It is killed for good, and a newcomer replaces it. */
-        DISAPPEARANCE
+        DISAPPEARANCE,
+        /** It falls asleep for eight hours. Only on a network with nights. */
+        NAP,
+        /** The node restarts instead, which takes up to five minutes. Only on a network with nights. */
+        NODE_RESTART
     }
 
     private record Plan(Incident incident, Role role) {}
@@ -34,13 +39,17 @@ final class Churn {
 
     private static final long RESTART_MILLIS = 30_000;
 
+    private static final long NODE_RESTART_MILLIS = 300_000;
+
     private final AgingNetwork network;
     private final AgingLedger ledger;
+    private final Set<Incident> incidents;
     private final List<Plan> plans = new ArrayList<>();
     private final List<WorkerMachine> down = new ArrayList<>();
     private final List<WorkerMachine> departed = new ArrayList<>();
 
-    Churn(AgingNetwork network) {
+    Churn(AgingNetwork network, boolean nights) {
+        incidents = EnumSet.range(Incident.CRASH, nights ? Incident.NODE_RESTART : Incident.DISAPPEARANCE);
         this.network = network;
         this.ledger = network.ledger;
     }
@@ -48,18 +57,23 @@ final class Churn {
     /** Causes the next incident after a random entry of the projects that were just created. */
     void strike() {
         if (plans.isEmpty()) {
-            AgingNetwork.ROLES.forEach(
-                    role -> Stream.of(Incident.values()).forEach(incident -> plans.add(new Plan(incident, role))));
+            AgingNetwork.ROLES.forEach(role -> incidents.forEach(incident -> plans.add(new Plan(incident, role))));
         }
         Plan plan = plans.remove(ledger.random.nextInt(plans.size()));
         List<WorkerMachine> candidates = network.workers.stream()
                 .filter(worker -> worker.role == plan.role())
                 .skip(1)
+                .filter(WorkerMachine::isAwake)
                 .toList();
+        if (candidates.isEmpty()) {
+            return;
+        }
         WorkerMachine victim = candidates.get(ledger.random.nextInt(candidates.size()));
         long entry = ledger.audit.entries() + ledger.random.nextLong(STRIKE_ENTRIES);
         long latest = ledger.nowMillis() + STRIKE_MILLIS;
+        network.sleep.postpone(true);
         network.until("an incident", () -> ledger.audit.entries() >= entry || ledger.nowMillis() >= latest);
+        network.sleep.postpone(false);
         victim.log(plan.incident().name());
         switch (plan.incident()) {
             case CRASH, DISK_LOSS, OUTAGE -> interrupt(victim, plan.incident());
@@ -73,6 +87,12 @@ final class Churn {
                 victim.replaceDisk();
                 network.workers.remove(victim);
                 replace(victim);
+            }
+            case NAP -> network.sleep.nap(victim);
+            case NODE_RESTART -> {
+                ledger.audit.count("node restarts");
+                ledger.restart(ledger.random.nextLong(1_000, NODE_RESTART_MILLIS));
+                network.until("the node's restart", () -> !ledger.isDown());
             }
         }
     }
@@ -97,7 +117,9 @@ final class Churn {
 
     private void replace(WorkerMachine gone) {
         ledger.audit.count(gone.role == Role.COORDINATOR ? "new validators" : "other new workers");
-        network.invite(gone.role).start();
+        WorkerMachine newcomer = network.invite(gone.role);
+        newcomer.start();
+        network.sleep.replace(gone, newcomer);
     }
 
     /** Ends an outage. */

@@ -108,12 +108,19 @@ final class InstantGateway extends SimulatedGateway {
             beforeRequest.run();
             count(request);
             try {
+                requireNode();
                 T answer = act.get().orElseThrow();
                 count(answer);
                 return CompletableFuture.completedFuture(answer);
             } catch (RuntimeException e) {
                 return CompletableFuture.failedFuture(audited(e));
             }
+        }
+    }
+
+    private void requireNode() {
+        if (ledger.isDown()) {
+            throw Problem.unavailable("the node is restarting", "repeat the request");
         }
     }
 
@@ -184,6 +191,9 @@ final class InstantGateway extends SimulatedGateway {
 
         private void send() {
             try {
+                if (!ended) {
+                    requireNode();
+                }
                 while (!ended && sent < requested) {
                     Optional<T> item = items.apply(sent);
                     if (item.isPresent()) {

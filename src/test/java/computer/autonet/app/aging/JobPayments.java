@@ -1,11 +1,13 @@
 package computer.autonet.app.aging;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.ProjectEvent;
 import java.util.Map;
@@ -31,7 +33,7 @@ final class JobPayments {
         return ledger.accountOf(identity).total();
     }
 
-    /** What a project's log awards each member. */
+    /** What a project's log awards each member, before the fee. */
     Map<Identity, Amount> earnings(ProcessId project) {
         return Stream.concat(
                         ledger.events(project, ProjectEvent.AttemptEnded.class)
@@ -42,7 +44,7 @@ final class JobPayments {
                 .collect(Collectors.toMap(earning -> earning.member().identity(), Earning::amount, Amount::plus));
     }
 
-    /** Runs until the job has released every lock. Each payee must then have its pay, and the owner the rest. Returns the sum. */
+    /** Runs until the job has released every lock. Each payee must then have its pay less the fee, and the owner the rest. Returns the sum. */
     Amount assertSettled(ProcessId job, Map<Identity, Amount> pay) {
         network.until(
                 "the release of the locks of " + job,
@@ -50,9 +52,13 @@ final class JobPayments {
                         .flatMap(identity -> ledger.accountOf(identity).locks().values().stream())
                         .noneMatch(lock -> lock.holder().equals(job) && !lock.released()));
         network.settle();
-        pay.forEach((payee, amount) -> assertThat(total(payee))
-                .as("ATN of %s after %s", payee, job)
-                .isEqualTo(Tables.at(before, payee).plus(amount)));
+        NetworkFee fee = NetworkFee.of(ledger.genesis.law());
+        Map<Identity, Amount> received = ledger.income.paidBy(job);
+        assertThat(received).as("payees of %s", job).containsOnlyKeys(pay.keySet());
+        // The fee is rounded for each payment.
+        pay.forEach((payee, amount) -> assertThat(IncomeBook.tokens(Tables.at(received, payee)))
+                .as("pay of %s for %s", payee, job)
+                .isCloseTo(IncomeBook.tokens(fee.net(amount)), within(1e-12)));
         Amount sum = pay.values().stream().reduce(Amount.ZERO, Amount::plus);
         Identity owner = AgingNetwork.OWNER.identity();
         assertThat(total(owner))

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The owner's bounties, batch jobs and cancellations, one at a time in a fixed cycle. Each batch job runs the model of the bounty before
+ * The owner's bounties, batch jobs, banned projects and cancellations, one at a time in a fixed cycle. Each batch job runs the model of the bounty before
  * it. A worker may be down during a job, but no new incident strikes one.
  */
 final class OtherJobs {
@@ -41,6 +41,7 @@ final class OtherJobs {
                 cancellation(Phase.JOINING),
                 cancellation(Phase.TRAINING),
                 () -> new Bounty(network).run(true),
+                () -> new UpheldReport(network).run(),
                 cancellation(Phase.FUNDED),
                 this::bounty,
                 batch,
@@ -73,11 +74,14 @@ final class OtherJobs {
     }
 
     private void runNext() {
+        network.sleep.postpone(true);
+        network.until("a quorum of validators", network::hasQuorum);
         try {
             outcomes.add(cycle.get(outcomes.size() % cycle.size()).run());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        network.sleep.postpone(false);
     }
 
     /** After the longest lock time, the owner and the holders can withdraw everything, and workers have done so by themselves. */

@@ -73,6 +73,27 @@ final class WorkerMachine implements Keys, CertifiedPast.Findings {
         program = Optional.empty();
     }
 
+    boolean isAwake() {
+        return program.filter(running -> !running.clock.isSuspended()).isPresent();
+    }
+
+    boolean isAsleep() {
+        return program.isPresent() && !isAwake();
+    }
+
+    void sleep() {
+        log("falls asleep");
+        ledger.audit.count("sleeps");
+        ledger.audit.crashed(key.identity());
+        program().clock.suspend();
+    }
+
+    void wake() {
+        log("wakes up");
+        ledger.audit.recovered(key.identity());
+        program().clock.resume();
+    }
+
     void replaceDisk() {
         disk = WorkerDisk.empty();
     }

@@ -2,6 +2,7 @@ package computer.autonet.app.aging;
 
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.UnreachableException;
 import computer.autonet.engine.governance.CertifiedPast;
 import computer.autonet.engine.governance.CertifiedPastSteps;
 import computer.autonet.engine.governance.Certifier;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /** One run of {@code worker --auto}: the same parts and polling periods, on virtual time. */
 final class WorkerProgram {
@@ -74,8 +76,15 @@ final class WorkerProgram {
 
     private void pollUntilLeaving(Runnable step) {
         clock.poll(Duration.ofSeconds(2), () -> {
-            if (!leaving) {
-                step.run();
+            try {
+                if (!leaving) {
+                    step.run();
+                }
+            } catch (CompletionException e) {
+                // The real loop also goes on while the node restarts.
+                if (!(e.getCause() instanceof UnreachableException)) {
+                    throw e;
+                }
             }
         });
     }

@@ -10,19 +10,23 @@ import java.time.Duration;
  *
  * @param incidentEvery one in this many arrivals of projects meets an incident; at least 2
  * @param otherJobs the number of {@link OtherJobs}, which {@link #verify} spreads between the projects
+ * @param nights whether workers sleep a third of the time, and the node restarts
  */
-record Workload(int days, int projects, int incidentEvery, int otherJobs) {
+record Workload(int days, int projects, int incidentEvery, int otherJobs, boolean nights) {
     static final int USUAL_INCIDENTS = Integer.getInteger("autonet.soak.incident-every", 8);
 
     /** Projects only. */
     Workload(int days, int projects, int incidentEvery) {
-        this(days, projects, incidentEvery, 0);
+        this(days, projects, incidentEvery, 0, false);
     }
 
     /** Returns the churn that it caused. {@code progress} runs whenever projects have ended and are certified. */
     Churn run(AgingNetwork network, Runnable progress) throws IOException {
         AgingLedger ledger = network.ledger;
-        var churn = new Churn(network);
+        var churn = new Churn(network, nights);
+        if (nights) {
+            network.beginNights();
+        }
         long start = ledger.nowMillis();
         for (int arrival = 1; network.finished() < projects; arrival++) {
             if ((arrival + 1) % incidentEvery == 0) {
@@ -41,6 +45,7 @@ record Workload(int days, int projects, int incidentEvery, int otherJobs) {
             network.pass(Duration.ofMillis(start + dueMillis(network.finished()) - ledger.nowMillis()));
             progress.run();
         }
+        network.sleep.end();
         churn.recover();
         network.settle();
         return churn;
@@ -71,6 +76,11 @@ record Workload(int days, int projects, int incidentEvery, int otherJobs) {
             others.assertLocksEnded();
             network.settle();
             network.ledger.audit.assertLedgerSums();
+            network.ledger.income.table().forEach(line -> System.out.println("autonet.soak " + line));
+            network.ledger.income.assertPaidByStake();
+            if (nights) {
+                network.ledger.income.assertNobodyIsPoorer();
+            }
             others.assertLevelCosts();
             return summary;
         }

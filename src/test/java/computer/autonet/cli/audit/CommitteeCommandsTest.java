@@ -20,11 +20,8 @@ import org.junit.jupiter.api.Test;
 class CommitteeCommandsTest extends AtAShell {
     @Test
     void comm02AMemberJoinsIsShownAndLeaves() {
-        var refused = shell.run("committee", "join", "--as", "alice");
-        assertThat(refused.exit()).isEqualTo(2);
-        assertThat(refused.err()).startsWith("KEY_MISSING: ").contains("key register --use vrf");
+        // It registers the missing key for chain itself.
         ok("key", "register", "--as", "alice", "--use", "vrf");
-        ok("key", "register", "--as", "alice", "--use", "chain");
         ok("committee", "join", "--as", "alice", "600");
         var shown = ok("committee", "show", "--json").json();
         assertThat(shown.get("epoch").asLong()).isEqualTo(1);

@@ -3,6 +3,7 @@ package computer.autonet.protocol.sim;
 import static computer.autonet.protocol.sim.ScriptedNetwork.FUNDS;
 import static computer.autonet.protocol.sim.ScriptedNetwork.PEOPLE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
@@ -29,6 +30,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An exactly funded storage agreement while hosts and messages fail. Person 0 pays, 1 and 2 answer audits, and 3 never does. */
@@ -71,6 +73,34 @@ class AgreementSimulationTest {
         return world.read(id, AgreementState.class)
                 .flatMap(AgreementState::standing)
                 .orElseThrow();
+    }
+
+    /** One audit at a price of 0.01 ATN, and a bond of 100. */
+    @ParameterizedTest(name = "version {0}, {1} answer")
+    @CsvSource({"5, 2, 1000.01, 999", "6, 2, 1000.0098, 999.9", "5, 0, 999, 999", "6, 0, 1000, 1000"})
+    void fee01Stake10Stake11PayBearsTheFeeAndAFineFitsThePrice(int version, int answering, double first, double last) {
+        var network = new ScriptedNetwork(1, version);
+        World world = network.world;
+        var cheap = new AgreementTerms(
+                terms.blobs(), PLACES, Amount.parseTokens("0.01"), terms.bond(), 1, PERIOD, 1, PERIOD / 2);
+        ProcessId id = network.create(0, new AgreementCommand.Found(PEOPLE.get(0), cheap), cheap.whole());
+        for (int place = 0; place < PLACES; place++) {
+            network.send(
+                    place + 1, AgreementCommand.Take.bond(id, place, cheap.bond(), world.nowMillis() + 4 * PERIOD));
+        }
+        network.pass(PERIOD);
+        while (standing(world, id).beacon().isEmpty()) {
+            network.parties.subList(4, 6).forEach(member -> member.sit(true));
+            network.pass(500);
+        }
+        for (int place = 0; place < answering; place++) {
+            network.send(place + 1, id, proof(id, standing(world, id).beacon().orElseThrow(), place));
+        }
+        network.pass(PERIOD);
+
+        // The first place was empty for half a second of the period.
+        assertThat(ScriptedProject.tokens(network.total(1))).isCloseTo(first, within(0.00002));
+        assertThat(ScriptedProject.tokens(network.total(SILENT))).isCloseTo(last, within(1e-9));
     }
 
     @ParameterizedTest

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /**
  * One to three participants of a project look for ways of cheating that together pay them more than honest work. They change one
  * after the other as long as it pays better. What they found is then judged by other seeds, as chance pays anybody on some.
- * Any gain there is a failure. Each seed also searches for profitable cheating at a market.
+ * Any gain there is a failure. Each seed also searches for profitable cheating at a market, and tries the {@link IdleGains}.
  */
 @Tag("soak")
 class GainsSoak {
@@ -70,8 +70,17 @@ class GainsSoak {
             String said = String.format(
                     Locale.ROOT, "%.2f, where found %.2f, by %s; at first %s", gained, most, names(found), first);
             assertThat(gained).as(said).isLessThanOrEqualTo(0);
-            return said + "; " + searchMarket(seed, random);
+            return said + "; " + searchMarket(seed, random) + "; " + idleGains(seed);
         });
+    }
+
+    private static String idleGains(long seed) {
+        Map<String, Double> gains = IdleGains.of(seed);
+        String said = gains.entrySet().stream()
+                .map(gain -> String.format(Locale.ROOT, "%.4f ATN by %s", gain.getValue(), gain.getKey()))
+                .collect(Collectors.joining(", "));
+        assertThat(gains.values()).as(said).allMatch(gain -> gain <= IdleGains.ROUNDING);
+        return said;
     }
 
     /** A provider changes the pieces that it falsifies while that pays better. A buyer calls good answers unreadable. */

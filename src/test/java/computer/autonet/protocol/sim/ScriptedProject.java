@@ -187,6 +187,10 @@ final class ScriptedProject {
         return parties.computeIfAbsent(who, absent -> new Party(world, who, Party.Vices.NONE));
     }
 
+    List<ScriptedMember> members() {
+        return List.copyOf(members.values());
+    }
+
     ScriptedMember member(Identity who) {
         return Tables.at(members, who);
     }
