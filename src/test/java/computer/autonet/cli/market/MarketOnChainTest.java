@@ -148,16 +148,16 @@ class MarketOnChainTest {
                 assertThat(earned)
                         .map(JsonNode::asText)
                         .as("as holder, as provider, new royalties")
-                        .containsExactly("0", "8", "1");
+                        .containsExactly("0", "8", "0.98");
                 local.anvil().passTime(Duration.ofDays(8).toSeconds());
                 assertThat(terminal.ok("market income " + target + wallet(local, LocalBridge.FOUNDER))
                                 .get("asHolder")
                                 .asDouble())
-                        .isBetween(2.249_999, 2.25);
+                        .isBetween(2.234_999, 2.235);
                 assertThat(terminal.ok("market income " + target + wallet(local, "carol"))
                                 .get("asHolder")
                                 .asDouble())
-                        .isBetween(0.749_999, 0.75);
+                        .isBetween(0.744_999, 0.745);
             }
         }
     }

@@ -205,7 +205,7 @@ class CircleTrainingTest {
                 "--journal",
                 folder.resolve("jobs"));
         var listing = new InferenceProvider.Listing(Amount.ofTokens(1), Amount.ofTokens(500), 2, 0);
-        Amount expected = treasury(node).plus(Amount.ofTokens(1));
+        Amount expected = treasury(node).plus(Amount.parseTokens("0.98"));
         try (var models = new PublishedModels(new MarketModelLoader(node.trainer(), 1), Optional.of(Town.key(BOB)));
                 var provider = new InferenceProvider(
                         new MarketClient(node.client(), ProcessId.parse(id)),
@@ -225,6 +225,9 @@ class CircleTrainingTest {
                             refused(buy, "--request", request, "--check=100%", as(STRANGER))))
                     .allMatch(message -> message.contains("MODEL_CONFIDENTIAL: --input and --check"));
         }
-        Patience.await("a fifth of five answers", 60, () -> treasury(node).equals(expected));
+        Patience.await(
+                "a fifth of five answers, less the fee",
+                60,
+                () -> treasury(node).equals(expected));
     }
 }
