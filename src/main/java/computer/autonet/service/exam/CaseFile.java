@@ -52,7 +52,8 @@ final class CaseFile {
         if (isComment(row)) {
             return;
         }
-        if (keys.contains("ruling") && keys.contains("title")) {
+        if (ruling(row) == 0
+                && keys.stream().filter(COLUMNS::contains).distinct().count() > 1) {
             header(row, keys);
         } else {
             try {
@@ -76,10 +77,10 @@ final class CaseFile {
                 .map(key -> key.matches("(text_or_)?report") && !keys.contains("text") ? "text" : key)
                 .map(key -> key.matches("owner.?s?_answer") ? "answer" : key)
                 .toList();
-        if (!columns.contains("text")) {
-            throw invalid(row, "the header has no column 'text'", FORM);
-        }
         for (String name : COLUMNS) {
+            if (!columns.contains(name) && name.matches("ruling|title|text")) {
+                throw invalid(row, "the header has no column '" + name + "'", FORM);
+            }
             if (columns.indexOf(name) != columns.lastIndexOf(name)) {
                 throw invalid(row, "the header has the column '" + name + "' twice", "remove one");
             }
