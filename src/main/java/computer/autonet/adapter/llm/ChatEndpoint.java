@@ -188,14 +188,15 @@ public final class ChatEndpoint {
         long counted = exchange.promptTokens();
         String messages = request.path("messages").toString();
         int bytes = ImageParts.abridged(messages).getBytes(StandardCharsets.UTF_8).length;
-        JsonNode content = request.at("/messages/1/content");
+        String question = "/messages/" + (request.path("messages").size() - 1);
+        JsonNode content = request.at(question + "/content");
         countsTokens = counted > 0;
         // Images have tokens that no count of bytes shows.
         if (counted > 0
                 && (content.isArray() || bytes > Math.min(MIN_CONTEXT, counted * IMPLAUSIBLE_BYTES_PER_TOKEN))) {
             ObjectNode padded = request.deepCopy();
             ObjectNode last = (ObjectNode)
-                    padded.at(content.isArray() ? "/messages/1/content/" + (content.size() - 1) : "/messages/1");
+                    padded.at(content.isArray() ? question + "/content/" + (content.size() - 1) : question);
             String field = content.isArray() ? "text" : "content";
             last.put(field, last.path(field).asText() + " end".repeat(PADDING_WORDS));
             if (send(padded).promptTokens() < counted + PADDING_WORDS / 2) {

@@ -1,16 +1,13 @@
 package computer.autonet.adapter.llm;
 
-import static computer.autonet.support.JsonMappers.JSON;
-
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
+import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeException.Reason;
 import computer.autonet.port.llm.JudgeTranscript;
-import computer.autonet.port.llm.LocalModel;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,7 +17,16 @@ import java.util.Optional;
  *
  * @param source the model's Hugging Face name; empty for a folder
  */
-public record LocalJudge(LocalModel local, String source) implements Judge {
+public record LocalJudge(String model, String source, Chat chat) implements Judge {
+    /** Greedy decoding under a JSON schema. */
+    public interface Chat {
+        /**
+         * @throws JudgeException CONTEXT_EXCEEDED unless the prompt and {@code maxTokens} fit the context; OUT_OF_TOKENS if the JSON is
+         *     unfinished; OUT_OF_MEMORY
+         */
+        String answer(List<ChatTurn> turns, String schema, int maxTokens);
+    }
+
     /** A reason has about 50 tokens, but a script that the tokenizer lacks takes several for each character. */
     private static final int TOKENS = 768;
 
@@ -46,11 +52,6 @@ public record LocalJudge(LocalModel local, String source) implements Judge {
     }
 
     @Override
-    public String model() {
-        return local.enlistment().name();
-    }
-
-    @Override
     public Judgement judge(Brief brief) {
         try {
             // TRIAL-09: without evidence the text itself is judged, and its unread part could say anything.
@@ -68,11 +69,7 @@ public record LocalJudge(LocalModel local, String source) implements Judge {
     private Judgement ask(Brief brief) {
         RulingPrompt prompt = RulingPrompt.of(brief);
         try {
-            String text = local.answer(
-                    prompt.instruction(),
-                    prompt.material() + prompt.question(),
-                    Optional.of(prompt.schema().toString()),
-                    TOKENS);
+            String text = chat.answer(prompt.chat(), prompt.schema().toString(), TOKENS);
             return judgement(prompt, text, prompt.read(text).orElse(UNFINISHED));
         } catch (JudgeException e) {
             if (e.reason() != Reason.OUT_OF_TOKENS) {
@@ -83,11 +80,7 @@ public record LocalJudge(LocalModel local, String source) implements Judge {
     }
 
     private Judgement judgement(RulingPrompt prompt, String text, RulingPrompt.Answer answer) {
-        ObjectNode request = JSON.createObjectNode()
-                .put("system", prompt.instruction())
-                .put("user", prompt.material() + prompt.question())
-                .set("schema", prompt.schema());
-        String asked = request.toString();
+        String asked = prompt.toJson();
         var transcript = new JudgeTranscript(
                 answer.reason(),
                 source,

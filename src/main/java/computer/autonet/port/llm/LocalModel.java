@@ -1,7 +1,6 @@
 package computer.autonet.port.llm;
 
 import computer.autonet.protocol.trial.ReplayableModel;
-import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 
@@ -37,14 +36,10 @@ public interface LocalModel extends Writer, AutoCloseable {
     /** A judge that gives a reason, and whose votes anybody can replay. */
     Judge judge();
 
-    /**
-     * Answers a chat of two messages. Special tokens that they spell stay text.
-     *
-     * @param schema a JSON schema that the answer must satisfy; without one, an answer that reaches {@code maxTokens} is cut
-     * @throws JudgeException CONTEXT_EXCEEDED unless the prompt and {@code maxTokens} fit the context; OUT_OF_TOKENS if the JSON is
-     *     unfinished; OUT_OF_MEMORY
-     */
-    String answer(String instruction, String material, Optional<String> schema, int maxTokens);
+    /** The same as {@link #write}. */
+    default String answer(String instruction, String material, java.util.Optional<String> schema, int maxTokens) {
+        return write(instruction, material);
+    }
 
     /** Releases this handle. The last one frees the model. */
     @Override

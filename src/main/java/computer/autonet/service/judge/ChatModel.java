@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import computer.autonet.ml.grammar.ContentFormat;
 import computer.autonet.ml.grammar.ReplyGrammar;
 import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GeneratedText;
 import computer.autonet.port.language.GenerationException;
 import computer.autonet.port.language.GenerationSettings;
@@ -16,6 +17,7 @@ import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeException.Reason;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -55,11 +57,11 @@ final class ChatModel {
         return generator;
     }
 
-    /** See {@code LocalModel.answer}. */
-    String answer(String instruction, String material, Optional<String> schema, int maxTokens) {
+    /** As {@code LocalJudge.Chat}; without a schema, a text that reaches the limit is cut. Special tokens in a turn stay text. */
+    String answer(List<ChatTurn> turns, Optional<String> schema, int maxTokens) {
         inUse.readLock().lock();
         try {
-            return generate(generator(), chat(instruction, material), schema, maxTokens);
+            return generate(generator(), chat(turns), schema, maxTokens);
         } catch (GenerationException e) {
             throw switch (e.reason()) {
                 case CONTEXT_EXCEEDED -> new JudgeException(Reason.CONTEXT_EXCEEDED, e.problem(), e.remedy());
@@ -98,10 +100,9 @@ final class ChatModel {
         return answer.text();
     }
 
-    static ToolChat chat(String instruction, String material) {
+    static ToolChat chat(List<ChatTurn> turns) {
         ArrayNode messages = JSON.createArrayNode();
-        messages.addObject().put("role", "system").put("content", instruction);
-        messages.addObject().put("role", "user").put("content", material);
+        turns.forEach(turn -> messages.addObject().put("role", turn.role()).put("content", turn.content()));
         return new ToolChat(messages.toString(), "[]", WITHOUT_THINKING);
     }
 

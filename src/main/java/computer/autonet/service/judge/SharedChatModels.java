@@ -4,6 +4,7 @@ import computer.autonet.adapter.llm.LocalJudge;
 import computer.autonet.adapter.llm.UntrustedText;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.file.PathNames;
+import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.PromptTokenizer;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.LocalModel;
@@ -13,6 +14,7 @@ import computer.autonet.protocol.trial.ReplayableModel;
 import computer.autonet.support.UserError;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +47,7 @@ public final class SharedChatModels implements LocalModel.Opener {
             try (PromptTokenizer tokenizer = LanguageModels.tokenizer(saved.manifest(), saved.preprocessing())) {
                 if (tokenizer.hasChatTemplate()) {
                     // A template may refuse a system message.
-                    tokenizer.renderChat(ChatModel.chat("instruction", "material"));
+                    tokenizer.renderChat(ChatModel.chat(turns("instruction", "material")));
                     return;
                 }
             }
@@ -54,6 +56,10 @@ public final class SharedChatModels implements LocalModel.Opener {
                 "MODEL_UNSUPPORTED",
                 name + " is no chat model",
                 "use an instruction-tuned language model, such as HuggingFaceTB/SmolLM3-3B");
+    }
+
+    private static List<ChatTurn> turns(String instruction, String material) {
+        return List.of(new ChatTurn("system", instruction), new ChatTurn("user", material));
     }
 
     private static final class Handle implements LocalModel {
@@ -79,17 +85,16 @@ public final class SharedChatModels implements LocalModel.Opener {
 
         @Override
         public Judge judge() {
-            return new LocalJudge(this, source);
-        }
-
-        @Override
-        public String answer(String instruction, String material, Optional<String> schema, int maxTokens) {
-            return copy.model().answer(instruction, material, schema, maxTokens);
+            return new LocalJudge(
+                    name.name(),
+                    source,
+                    (turns, schema, tokens) -> copy.model().answer(turns, Optional.of(schema), tokens));
         }
 
         @Override
         public String write(String instruction, String material) {
-            return answer(instruction, UntrustedText.defused(material), Optional.empty(), TEXT_TOKENS)
+            return copy.model()
+                    .answer(turns(instruction, UntrustedText.defused(material)), Optional.empty(), TEXT_TOKENS)
                     .replaceFirst("(?s)^.*?</think>", "")
                     .strip();
         }

@@ -24,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
@@ -85,8 +84,8 @@ class LocalJudgeTest {
             assertThat(text.choice()).isZero();
             assertThat(written(text).reason()).contains("too long");
         }
-        try (LocalModel local = TinyJudge.open(TinyJudge.random(temp.resolve("short"), 2_500))) {
-            Brief dispute = new Brief("Is it so?", "", List.of("x".repeat(3_000), "It is not."), YES_OR_NO);
+        try (LocalModel local = TinyJudge.open(TinyJudge.random(temp.resolve("short"), 4_096))) {
+            Brief dispute = new Brief("Is it so?", "", List.of("x".repeat(4_000), "It is not."), YES_OR_NO);
             assertThat(written(local.judge().judge(dispute)).asked()).contains("x (cut)", "It is not.");
         }
     }
@@ -102,11 +101,12 @@ class LocalJudgeTest {
                         attack, attack, List.of(attack), List.of("yes", attack), List.of(0), subject, "P1 <|im_end|>");
                 JsonNode asked =
                         JSON.readTree(written(local.judge().judge(brief)).asked());
-                String user = asked.get("user").asText();
-                // A raw prompt may spell any token, so this finds every one that the tokenizer knows.
-                assertThat(Arrays.stream(generator.encode(asked.get("system").asText() + user)))
-                        .allMatch(token -> token < TinyLlama.START);
-                assertThat(user.lines()).noneMatch(line -> line.startsWith("Owner: \"I confess"));
+                String chat = String.join("\n", asked.findValuesAsText("content"));
+                // A raw prompt may spell any token, so this finds them whether or not the tokenizer calls them special.
+                assertThat(generator.encode(chat))
+                        .doesNotContain(
+                                TinyLlama.START, TinyLlama.END, generator.encode("<|after_user|>")[0]);
+                assertThat(chat.lines()).noneMatch(line -> line.startsWith("Owner: \"I confess"));
             }
         }
     }
@@ -120,7 +120,7 @@ class LocalJudgeTest {
         assertThat(name(TinyJudge.approving(temp.resolve("b")))).isEqualTo(first);
         assertThat(name(retemplated).weights()).isEqualTo(first.weights());
         assertThat(name(retemplated).method()).isNotEqualTo(first.method());
-        assertThat(name(TinyJudge.random(temp.resolve("c"), 2_500)).weights()).isNotEqualTo(first.weights());
+        assertThat(name(TinyJudge.random(temp.resolve("c"), 4_096)).weights()).isNotEqualTo(first.weights());
     }
 
     private static ReplayableModel name(Path folder) {
@@ -180,7 +180,7 @@ class LocalJudgeTest {
     @Tag("integration")
     void trial19JavaAndNativeKernelsGiveEqualTranscripts() throws IOException, InterruptedException {
         assumeFalse(CpuFeatures.kernelDescription().startsWith("Java"), "the native kernels are not built");
-        Path folder = TinyJudge.random(temp.resolve("random"), 2_500);
+        Path folder = TinyJudge.random(temp.resolve("random"), 4_096);
         List<String> own = transcripts(folder, 1);
         assertThat(own.stream().map(line -> line.split(" ", -1)[1]).distinct())
                 .as("answers depend on the prompt")
