@@ -139,9 +139,8 @@ final class NetworkCreateCommand implements Callable<Integer> {
             ProfileOption.overrides(true).forEach(output::progress);
         }
         if (address.isPresent() && settings.court().isPresent() && !courts.namesOthers()) {
-            output.progress("warning: the owner is the only juror, so nobody can report the owner's projects. To name "
-                    + "others, remove " + out
-                    + " and add --juror ADDRESS for each, or appoint them later with court create --juror");
+            output.progress("warning: the owner is the only juror, so nobody can report the owner's projects; "
+                    + "create the network with --juror ADDRESS, or appoint jurors later with court create --juror");
         }
         output.print(new Report()
                 .with("network", genesis.networkId())
