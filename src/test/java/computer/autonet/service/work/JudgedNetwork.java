@@ -35,7 +35,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -108,13 +107,8 @@ final class JudgedNetwork implements Keys {
         }
 
         @Override
-        public String answer(String instruction, String material, Optional<String> schema, int maxTokens) {
-            throw new AssertionError("a node only judges");
-        }
-
-        @Override
         public String write(String instruction, String material) {
-            return answer(instruction, material, Optional.empty(), 1);
+            throw new AssertionError("a node only judges");
         }
 
         @Override
