@@ -159,15 +159,22 @@ function convictions(record) {
 
 /** @param {Market} state */
 const providerSection = state => section('Providers', state.providers.length ? [
-  records('Providers', ['provider', 'status', '#price in ATN', '#stake', '#model round', '#busy', '#answered', '#declined', '#missed', '#convicted', '#record in ATN', 'convictions in any market'],
+  records('Providers', ['provider', 'status', '#price in ATN', '#stake', '#model round', '#busy', '#answered', '#declined', '#missed', '#convicted'],
     ranked(state).map(({ key, value: { offer, status, stake, pending, history } }) =>
       [person(key), el('span', { class: status === ACTIVE ? 'badge complete' : 'badge waiting' }, STATUS.get(status)),
         amount(offer.price), amount(stake), String(offer.round), `${pending}\u00a0of\u00a0${offer.capacity}`, history.answered, history.declined,
-        ...[history.missed, history.convicted].map(count => el('span', { class: count === '0' ? undefined : 'bad' }, count)),
-        amount(reputations.get(key)?.record?.fees ?? '0'), convictions(reputations.get(key)?.record)])),
-  el('p', { class: 'soft' }, 'A price is for one input, or one token of a language model. Only active providers take requests. ',
-    "A record is the sum of the validators' fees on a provider's sales in all markets."),
+        ...[history.missed, history.convicted].map(count => el('span', { class: count === '0' ? undefined : 'bad' }, count))])),
+  el('p', { class: 'soft' }, 'A price is for one input, or one token of a language model. Only active providers take requests.'),
 ] : el('p', {}, 'Nobody sells answers here now. A provider joins with ', el('code', {}, 'autonet market serve'), '.'));
+
+/** @param {Market} state */
+const reputationSection = state => state.providers.length ? section('Reputation in all markets',
+  records('Reputation', ['provider', '#record in ATN', 'convictions'], ranked(state).map(({ key }) => {
+    const record = reputations.get(key)?.record;
+    return [person(key), amount(record?.fees ?? '0'), convictions(record)];
+  })),
+  el('p', { class: 'soft' }, "A record is the sum of the validators' fees on a provider's sales. Buyers avoid a provider that this market's court or the network's own has convicted."))
+  : undefined;
 
 /**
  * The name of the function that a market sells, unless it sells a project's models.
@@ -197,6 +204,7 @@ export async function market(id) {
         ['answers', answers(state), 'by these providers'],
         ['open tabs', String(tabs.length), [inAtn(sum(tabs.map(({ value }) => value.available))), ' unspent']]]),
       providerSection(state),
+      reputationSection(state),
       challengeSection(trials, state),
       section('Terms', facts([
         ['model', functionName(state) ?? named(project, names)],
