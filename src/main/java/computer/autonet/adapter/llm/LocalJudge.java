@@ -22,7 +22,7 @@ public record LocalJudge(String model, String source, Chat chat) implements Judg
     public interface Chat {
         /**
          * @throws JudgeException CONTEXT_EXCEEDED unless the prompt and {@code maxTokens} fit the context; OUT_OF_TOKENS if the JSON is
-         *     unfinished; OUT_OF_MEMORY
+         *     unfinished; OTHER_FORM if the model cannot read or spell a text; OUT_OF_MEMORY
          */
         String answer(List<ChatTurn> turns, String schema, int maxTokens);
     }
@@ -72,7 +72,7 @@ public record LocalJudge(String model, String source, Chat chat) implements Judg
             String text = chat.answer(prompt.chat(), prompt.schema().toString(), TOKENS);
             return judgement(prompt, text, prompt.read(text).orElse(UNFINISHED));
         } catch (JudgeException e) {
-            if (e.reason() != Reason.OUT_OF_TOKENS) {
+            if (e.reason() != Reason.OUT_OF_TOKENS && e.reason() != Reason.OTHER_FORM) {
                 throw e;
             }
             return judgement(prompt, "", UNFINISHED);

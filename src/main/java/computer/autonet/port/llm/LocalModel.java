@@ -36,11 +36,6 @@ public interface LocalModel extends Writer, AutoCloseable {
     /** A judge that gives a reason, and whose votes anybody can replay. */
     Judge judge();
 
-    /** The same as {@link #write}. */
-    default String answer(String instruction, String material, java.util.Optional<String> schema, int maxTokens) {
-        return write(instruction, material);
-    }
-
     /** Releases this handle. The last one frees the model. */
     @Override
     void close();

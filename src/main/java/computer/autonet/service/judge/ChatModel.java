@@ -61,15 +61,22 @@ final class ChatModel {
     String answer(List<ChatTurn> turns, Optional<String> schema, int maxTokens) {
         inUse.readLock().lock();
         try {
-            return generate(generator(), chat(turns), schema, maxTokens);
+            return answer(generator(), chat(turns), schema, maxTokens);
+        } finally {
+            inUse.readLock().unlock();
+        }
+    }
+
+    private String answer(TextGenerator model, ToolChat chat, Optional<String> schema, int maxTokens) {
+        try {
+            return generate(model, chat, schema, maxTokens);
         } catch (GenerationException e) {
             throw switch (e.reason()) {
                 case CONTEXT_EXCEEDED -> new JudgeException(Reason.CONTEXT_EXCEEDED, e.problem(), e.remedy());
                 case CACHE_FULL -> new JudgeException(Reason.OUT_OF_MEMORY, e.problem(), e.remedy());
-                default -> e;
+                // A party can choose a text that the vocabulary cannot spell, which must not end the judge.
+                default -> new JudgeException(Reason.OTHER_FORM, e.problem(), e.remedy());
             };
-        } finally {
-            inUse.readLock().unlock();
         }
     }
 

@@ -171,6 +171,17 @@ class VoteReplayTest extends Courtroom {
                 .containsExactly(Outcome.ABSTAINED, Outcome.FALSE);
     }
 
+    /** Another name makes every judge enlist again. Another prompt under the same name makes honest votes look false. */
+    @Test
+    void trial19ANameKeepsItsPrompt() {
+        JurySeat seat = seat(tried(honest, honest), 2);
+
+        assertThat(seat.model() + " " + seat.reasoning().orElseThrow().prompt().toHex())
+                .isEqualTo(
+                        "replay:098d87e56c6802202b582525:11a9b88f172e1a792c8a56a1b5fe411189dfa52bec7064778b00566141a791db"
+                                + " 617ad44be55069a2169444af1a781daf55bad547deaaeea9f32aa6800e4b5743");
+    }
+
     @Test
     void trial20AFileThatIsGoneMakesNoHonestVoteFalse() {
         ProcessId trial = tried(honest, honest);
