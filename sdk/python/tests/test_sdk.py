@@ -163,6 +163,7 @@ class Network(unittest.TestCase):
     def test_paid_inference_equals_free_inference_and_keeps_its_budget(self):
         (project,) = Project.all(self.client)
         self.assertEqual(project.models()[project.best_round() - 1].rank, 1)
+        self.assertEqual(project.reports(), [])
         self.assertIn(b"Adelie", project.download_model().files["preprocessing.json"])
         sample, price = json.loads(environ["SAMPLE"]), atn(environ["PRICE"])
         (free,) = project.infer([api.Sample(**sample)])

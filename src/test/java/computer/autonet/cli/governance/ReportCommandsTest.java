@@ -11,6 +11,7 @@ import computer.autonet.codec.LawCodec;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.trial.ReportedProject;
+import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.testkit.Recounted;
 import computer.autonet.v1.GatewayService;
 import computer.autonet.v1.GetNetworkRequest;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,6 +83,21 @@ class ReportCommandsTest extends AtAShell {
         assertThat(field("/banned/0/project", "law show")).isEqualTo(project);
     }
 
+    /** REPORT-10. */
+    private void assertOwnerIsTold(String project, String trial) {
+        long due = ((TrialState.Opened) shell.network.state(ProcessId.parse(trial))).dueMillis();
+        String[] notice = {
+            Instant.ofEpochSecond(due / 1_000).toString(),
+            "jury evidence " + ProcessId.parse(trial).brief()
+        };
+        assertThat(field("/openReports/0/trial", "project show " + project)).isEqualTo(trial);
+        assertThat(field("/openReports/0/project", "project list")).isEqualTo(project);
+        assertThat(ok("project", "show", project).out()).contains(notice);
+        assertThat(ok("project", "list").out()).contains(notice).contains("reported; ");
+        assertThat(ok("project", "watch", project, "--no-follow").err()).contains(notice);
+        assertThat(ok("project", "close", project, "--as", "alice").out()).contains(notice);
+    }
+
     @Test
     void report02TheGuardianNamesAJurorWhoseRulingClosesTheProject() throws Exception {
         begin(5);
@@ -89,8 +106,9 @@ class ReportCommandsTest extends AtAShell {
         nameCarol();
         String trial = field("/trial", "project report " + project + " Spying --as bob");
         assertThat(field("/openReports/0/trial", "law show")).isEqualTo(trial);
-        assertThat(ok("project", "show", project, "--json").out()).contains(trial);
+        assertOwnerIsTold(project, trial);
         ban(project, trial);
+        assertThat(ok("project", "list").out()).contains("banned by").doesNotContain("reported");
         assertThat(ok("project", "show", project).out()).contains("banned");
         assertThat(refusal(project)).startsWith("ALREADY_DONE");
 
