@@ -890,7 +890,9 @@ class ArchitectureTest {
             Set.of(
                     "AgreementTerms.CHUNK",
                     "BountyFit.MAX_WEIGHT",
+                    "BountyFloor.MAX_MICROS",
                     "BountyTerms.BOUNTY_PER_FEE",
+                    "BountyTerms.FEE_ROUNDS",
                     "FittedWeights.MAX_CHANGE",
                     "FittedWeights.MAX_WEIGHT",
                     "NonNegativeQuadratic.ENTRIES_PER_VARIABLE",
