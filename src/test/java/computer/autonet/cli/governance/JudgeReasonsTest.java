@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
 import computer.autonet.cli.AtAShell;
 import computer.autonet.cli.SeatedJudges;
 import computer.autonet.cli.SeatedJudges.Altering;
@@ -15,7 +16,10 @@ import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.Judge.Judgement;
 import computer.autonet.port.llm.JudgeTranscript;
 import computer.autonet.port.llm.LocalModel;
+import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.trial.ReplayableModel;
 import computer.autonet.protocol.trial.TrialState.Stage;
+import computer.autonet.testkit.ReportedProjects;
 import computer.autonet.testkit.TinyJudge;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -188,6 +192,32 @@ class JudgeReasonsTest extends AtAShell {
         Shell.Ran replay = run("judge show --replay " + trial);
         assertThat(replay.exit()).isEqualTo(1);
         assertThat(replay.out()).contains("0 false", "3 not replayed", "asked an endpoint");
+    }
+
+    @Test
+    void aReportShowsItsReasonsAndAStrangersClaimAboutTheProjectDoesNot() {
+        String model = ReplayableModel.of(Hash.digest("weights"), Hash.digest("method"))
+                .name();
+        String court = court("--judge " + model);
+        Judge dismissing = Fixed.reasoned(model, 1, "The report names no harm.");
+        var judges = new SeatedJudges(this, court, dismissing, dismissing, dismissing);
+        json("law propose --as alice --title Judges --court " + court);
+        json("law judge --as bob --support yes 1");
+        ProcessId project = ProcessId.parse(project());
+        json("judge ask --as bob", "report of " + project.brief());
+        judges.runUntil(Stage.OVER);
+        assertThat(json("project show " + project).has("reasons")).isFalse();
+        assertThat(run("jury open --as alice --work-by bob --sum 5 " + court).err())
+                .contains("a single model hears only public questions");
+
+        ReportedProjects.file(
+                judges.client(), Ed25519Key.ofSeed(Hash.digest("bob").toArray()), project);
+        String trial = judges.runUntil(Stage.RULED);
+
+        JsonNode shown = json("project show " + project);
+        assertThat(shown.at("/judged/0/subject").asText()).startsWith("report");
+        assertThat(shown.get("reasons").findValuesAsText("trial")).containsExactly(trial, trial, trial);
+        assertThat(shown.findValuesAsText("reason")).containsOnly("The report names no harm.");
     }
 
     @Test
