@@ -98,9 +98,10 @@ public final class MarketDirectory {
 
     /** The open markets that a buyer can use instead of creating one with these terms; those with most active providers first. */
     public List<Listed> matching(MarketTerms wanted) {
+        MarketTerms asCreated = wanted.withEconomyIfEnacted(MarketClient.await(client, client.law()));
         refresh(Set.of());
         return open.values().stream()
-                .filter(listed -> isAcceptable(listed.terms(), wanted))
+                .filter(listed -> isAcceptable(listed.terms(), asCreated))
                 .sorted(Comparator.comparingInt(
                         listed -> -listed.state().ranking().size()))
                 .toList();
