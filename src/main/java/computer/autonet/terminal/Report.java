@@ -36,8 +36,21 @@ public final class Report {
         }
     }
 
+    /** A value that people read in other words than those that JSON has promised. */
+    private record Reworded(String json, String text) {
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+
     private final Map<String, Object> values = new LinkedHashMap<>();
     private final Map<String, Object> jsonOnly = new LinkedHashMap<>();
+
+    /** A value for {@link #with} that is {@code json} in JSON, and {@code text} in text. */
+    public static Object reworded(String json, String text) {
+        return new Reworded(json, text);
+    }
 
     /** {@code 1 round}, {@code 2 rounds}. */
     public static String count(long number, String what) {
@@ -122,6 +135,9 @@ public final class Report {
         }
         if (value instanceof Nested nested) {
             return nested.json;
+        }
+        if (value instanceof Reworded reworded) {
+            return reworded.json;
         }
         if (value instanceof List<?> list) {
             List<Object> plain = new ArrayList<>();

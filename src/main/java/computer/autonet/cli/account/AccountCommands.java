@@ -207,9 +207,9 @@ public final class AccountCommands implements Runnable {
     }
 
     /** A provider's stake, and a lock in a process's own escrow, last until their holder releases them. */
-    private static String until(Lock lock) {
+    private static Object until(Lock lock) {
         return lock.untilMillis() == Long.MAX_VALUE
-                ? "no expiry"
+                ? Report.reworded("released", "no expiry")
                 : Instant.ofEpochMilli(lock.untilMillis()).toString();
     }
 
