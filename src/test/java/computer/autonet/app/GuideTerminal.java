@@ -126,7 +126,7 @@ class GuideTerminal implements AutoCloseable {
     /** Copies the examples, which the commands of the README and the guides name. */
     final void copyExamples() throws IOException {
         Path examples = Files.createDirectories(home.resolve("examples"));
-        for (String name : List.of("penguins.csv", "questions.txt")) {
+        for (String name : List.of("customers.awk", "penguins.csv", "questions.txt")) {
             Files.copy(Path.of("examples", name), examples.resolve(name));
         }
     }

@@ -90,8 +90,14 @@ final class BountyHolder extends PrivateSolver {
                 - context.network().timer().millis();
         long millis =
                 Math.max(0, Math.min(untilDeadline, evidence.terms().phases().revealMillis()) / 2);
+        ProjectTerms terms = situation.project().terms();
+        // The copy on this machine comes first, so the owner cannot prevent the check by withdrawing the model.
         return check.get()
-                .run(context.trainer(), evidence.truths().values().stream().findFirst(), millis)
+                .run(
+                        context.trainer(),
+                        () -> context.model(terms.initialModel(), terms.recipe()),
+                        evidence.truths().values().stream().findFirst(),
+                        millis)
                 .thenAccept(found -> {
                     finding = found;
                     found.filter(each -> !each.overstated())

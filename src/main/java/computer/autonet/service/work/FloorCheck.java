@@ -12,7 +12,6 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.BountyStatus;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.protocol.task.Truth;
 import computer.autonet.support.UserError;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** A holder's recomputation of a bounty's floor from the test rows that were revealed first (FIT-13, FIT-14). */
 record FloorCheck(NetworkClient client, ProjectState.Founded project, BountyFloor floor) {
@@ -42,13 +42,16 @@ record FloorCheck(NetworkClient client, ProjectState.Founded project, BountyFloo
     /**
      * Empty if no rows are revealed yet. A check that fails or runs out of time is a finding too, because the holder's deadline comes first.
      *
+     * @param initial reads the bounty's initial model
      * @param current the set of the running attempt, if it is revealed
      */
-    CompletionStage<Optional<Finding>> run(Trainer trainer, Optional<Truth> current, long millis) {
+    CompletionStage<Optional<Finding>> run(
+            Trainer trainer, Supplier<CompletionStage<Parameters>> initial, Optional<Truth> current, long millis) {
         var result = new CompletableFuture<Optional<Finding>>();
         var unused = RevealedRows.first(client, project)
                 .thenCompose(first -> first.or(() -> current)
-                        .map(truth -> recompute(trainer, truth, result).thenApply(Optional::of))
+                        .map(truth ->
+                                recompute(trainer, initial.get(), truth, result).thenApply(Optional::of))
                         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())))
                 .whenComplete((finding, failure) -> result.complete(
                         failure == null
@@ -60,15 +63,15 @@ record FloorCheck(NetworkClient client, ProjectState.Founded project, BountyFloo
                 .exceptionally(late -> Optional.of(unchecked("this machine needs more time than the deadline allows")));
     }
 
-    private CompletionStage<Finding> recompute(Trainer trainer, Truth truth, CompletableFuture<?> result) {
-        ProjectTerms terms = project.terms();
-        var model = (ModelManifest) ModelDefinition.of(terms.recipe());
+    private CompletionStage<Finding> recompute(
+            Trainer trainer, CompletionStage<Parameters> start, Truth truth, CompletableFuture<?> result) {
+        var model = (ModelManifest) ModelDefinition.of(project.terms().recipe());
         return client.law()
                 .thenCompose(law -> RevealedRows.read(client, model, truth, law))
                 .thenCombineAsync(
-                        client.getBlob(terms.initialModel(), Parameters.size(model.parameterCount())),
-                        (rows, stored) -> {
-                            var initial = new SavedModel(model, Map.of(), Map.of(), Parameters.decode(stored));
+                        start,
+                        (rows, parameters) -> {
+                            var initial = new SavedModel(model, Map.of(), Map.of(), parameters);
                             var baseline = new BountyBaseline(trainer, initial, () -> !result.isDone());
                             return rows.map(set -> compare(baseline, set))
                                     .orElseGet(() -> unchecked("the first test rows are unreadable"));

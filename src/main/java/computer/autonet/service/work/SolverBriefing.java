@@ -17,6 +17,7 @@ import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.BountyStatus;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectState;
@@ -30,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -85,7 +87,11 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
             long millis = project.terms().phases().revealMillis();
             Optional<FloorCheck.Finding> finding = client.timer()
                     .await(check.get()
-                            .run(trainer.withBlobs(blobs.cached()), Optional.empty(), millis)
+                            .run(
+                                    trainer.withBlobs(blobs.cached()),
+                                    () -> initial(client, project.terms()),
+                                    Optional.empty(),
+                                    millis)
                             .toCompletableFuture());
             if (finding.filter(FloorCheck.Finding::overstated).isPresent()) {
                 throw finding.get().refusal("nothing was staked; join another bounty");
@@ -94,6 +100,11 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
         } finally {
             trainer.shutDown();
         }
+    }
+
+    private static CompletionStage<Parameters> initial(NetworkClient client, ProjectTerms terms) {
+        int count = ((ModelManifest) ModelDefinition.of(terms.recipe())).parameterCount();
+        return client.getBlob(terms.initialModel(), Parameters.size(count)).thenApply(Parameters::decode);
     }
 
     /** Throws if the data does not fit, or would be uploaded against the solver's will. */

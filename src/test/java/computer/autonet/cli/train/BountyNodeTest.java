@@ -18,6 +18,7 @@ import computer.autonet.codec.KnownVersions;
 import computer.autonet.codec.LawCodec;
 import computer.autonet.engine.work.Town;
 import computer.autonet.gateway.http.Browser;
+import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Printed;
@@ -30,7 +31,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -172,15 +175,26 @@ class BountyNodeTest {
             JsonNode result = JsonMappers.JSON.readTree(Autonet.train(options).json());
             assertThat(result.get("project").asText()).isEqualTo(project);
             Amount spent = Amount.ZERO;
+            NetworkFee fee = NetworkFee.of(Town.get(client.law()));
             for (JsonNode paid : result.get("participants")) {
-                expected.merge(Hash.ofHex(paid.get("identity").asText()), amount(paid, "/earned"), Amount::plus);
+                expected.merge(
+                        Hash.ofHex(paid.get("identity").asText()), fee.net(amount(paid, "/earned")), Amount::plus);
                 spent = spent.plus(amount(paid, "/earned"));
             }
             expected.merge(payer, spent, Amount::minus);
             expected.put(ProcessId.parse(project).hash(), Amount.ZERO);
+            // Coordinators are also validators, which share the network's fee. Each payment rounds that fee.
+            Amount rounding = Amount.parseTokens("0.000001");
+            Amount shared = fee.on(spent);
+            Set<Hash> validators = IntStream.rangeClosed(1, 6)
+                    .mapToObj(seat -> nodes.identity("coordinator-" + seat).address())
+                    .collect(Collectors.toSet());
             assertThat(expected)
-                    .allSatisfy((address, total) ->
-                            assertThat(wealth(client, address)).isEqualTo(total));
+                    .allSatisfy((address, total) -> assertThat(
+                                    wealth(client, address).plus(rounding))
+                            .isBetween(
+                                    total,
+                                    total.plus(rounding).plus(validators.contains(address) ? shared : rounding)));
             assertThat(amount(result, "/bounty/paid").plus(amount(result, "/bounty/fees")))
                     .isEqualTo(spent);
             assertThat(result.at("/bounty/paid").asDouble()).isBetween(100.0, 900.0);
@@ -283,7 +297,7 @@ class BountyNodeTest {
     void anOwnerWithMoreRowsThanTheHolderPaysOnlyFeesAndGetsItsOwnModel() throws Exception {
         startNode();
         Forked owner = owner(table(0, 2_000), "--label=churned", "--bounty=1000", "--solvers=1", "--publish-data");
-        Forked holder = holder(4, owner.await("project ", SECONDS).strip());
+        Forked holder = holder(3, owner.await("project ", SECONDS).strip());
 
         assertThat(finish(holder)).contains("is plausible", "has not passed the floor", "charged 0 ATN");
         assertThat(finish(owner))
@@ -302,7 +316,7 @@ class BountyNodeTest {
                         "predict",
                         folder.resolve("model").toString(),
                         table(9, 5).toString()))
-                .contains("churned");
+                .contains("5 of 5");
     }
 
     @Test

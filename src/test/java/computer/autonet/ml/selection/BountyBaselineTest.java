@@ -8,10 +8,12 @@ import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.service.work.SlicedHoldout;
 import computer.autonet.testkit.TinyBounty;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BountyBaselineTest {
     private static final EncodedExamples ROWS = TinyBounty.rows(1, 200);
@@ -52,6 +54,21 @@ class BountyBaselineTest {
         assertThat(holders.admits(highest)).isTrue();
         assertThat(holders.admits(new BountyFloor(highest.removedMicros() + 1, ROWS.count())))
                 .isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"trees", "mlp"})
+    void fit12TheFewestRowsThatABountyTakesGiveAFloorAndAModel(String family) {
+        EncodedExamples rows = TinyBounty.rows(1, SlicedHoldout.minBountyRows(1));
+        var first = (EncodedExamples) SlicedHoldout.forBounty(rows, 1, true).truth(1, 1, List.of());
+        BountyBaseline baseline = baseline(TinyBounty.recipe(family, rows).initial());
+        BountyBaseline.Score alone = baseline.crossValidate(rows, first.count());
+
+        assertThat(baseline.bound(first, rows.count())
+                        .floor(alone.removed(), rows.count())
+                        .removed())
+                .isBetween(0.0, alone.removed());
+        assertThat(baseline.train(rows, 1).id()).isNotEqualTo(baseline.initial().id());
     }
 
     @ParameterizedTest
