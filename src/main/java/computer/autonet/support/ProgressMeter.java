@@ -21,7 +21,7 @@ public final class ProgressMeter implements AutoCloseable {
     public static final String BYTES = "bytes";
 
     private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final long MANY_ITEMS = 100;
+    private static final long MANY_ITEMS = 10;
     private static final double MEBIBYTE = 1 << 20;
 
     private record Sample(long nanos, double done) {}

@@ -144,5 +144,10 @@ final class BatchJob implements AutoCloseable {
             progress.accept("the journal has " + Report.count(journal.rows(), "row")
                     + "; the same command continues, and does not pay for them again");
         }
+        if (needed && !journal.unresolved().isEmpty()) {
+            progress.accept("note: only the same input collects the answers to "
+                    + Report.count(journal.unresolved().size(), "open request")
+                    + "; a changed file buys those rows again");
+        }
     }
 }

@@ -260,6 +260,7 @@ final class TableSource implements ExampleSource {
                 return features.map(encoder -> concat(encoder.encode(row), ids)).orElse(ids);
             });
             texts.cutNote(table.name()).ifPresent(notes);
+            texts.emptyNote(table.name()).ifPresent(notes);
             texts.coverageWarning(table.name()).ifPresent(notes);
         }
     }

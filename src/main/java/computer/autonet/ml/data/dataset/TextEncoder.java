@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Tokenizes the texts of one file for an encoder, and counts those that are too long for it. */
+/** Tokenizes the texts of one file for an encoder, and counts those that are empty or too long for it. */
 final class TextEncoder implements AutoCloseable {
     /**
      * Stands in for a tokenizer while data is inspected without a model: each word is one token. It is recognized by identity, so
@@ -27,6 +27,7 @@ final class TextEncoder implements AutoCloseable {
     private final Optional<TokenCoverage> coverage;
     private final int maxTokens;
     private final LineTally cut = new LineTally();
+    private final LineTally empty = new LineTally();
     private long texts;
 
     TextEncoder(Map<String, byte[]> files, TextInput input) {
@@ -39,6 +40,9 @@ final class TextEncoder implements AutoCloseable {
     /** The token ids as big-endian ints. */
     byte[] encode(String text, long line) {
         texts++;
+        if (text.isBlank()) {
+            empty.add(line);
+        }
         int[] ids =
                 coverage.map(known -> known.encode(text, () -> cut.add(line))).orElseGet(() -> words(text, line));
         byte[] bytes = new byte[Integer.BYTES * ids.length];
@@ -65,6 +69,14 @@ final class TextEncoder implements AutoCloseable {
                 : Optional.of("note: " + file + (tokenizer.isPresent() ? ": " : ": at least ")
                         + cut.outOf(texts, "texts") + " are cut to their first " + maxTokens
                         + " tokens; --max-tokens sets that length for a new model");
+    }
+
+    /** Empty if every row so far has a text. */
+    Optional<String> emptyNote(String file) {
+        return empty.count() == 0
+                ? Optional.empty()
+                : Optional.of("note: " + file + ": " + empty.outOf(texts, "texts")
+                        + " are empty or missing, and are read as the empty text");
     }
 
     /** Empty if the encoder knows the words of the texts so far. */

@@ -239,9 +239,9 @@ class ValidationSplitTest {
     }
 
     @Test
-    void textsThatTheTokenizerCutsAreNamedInTrainingAndPrediction() throws IOException {
+    void cutAndEmptyTextsAreNamedInTrainingAndPrediction() throws IOException {
         Path encoder = LocalModels.tinyEncoder(temp.resolve("encoder"));
-        Path file = table("text,y", 20, i -> "good ".repeat(i == 4 ? 600 : 1) + ",c" + i % 2);
+        Path file = table("text,y", 20, i -> "good ".repeat(i == 4 ? 600 : i == 7 ? 0 : 1) + ",c" + i % 2);
         try (var importer =
                 new DataImporter(ReadOptions.of(Optional.of("y"), Optional.of("text"), Optional.empty()), line -> {})) {
             DataAnalysis data = importer.analyze(file, () -> encoder);
@@ -249,7 +249,8 @@ class ValidationSplitTest {
                     .isEqualTo(16);
             PredictionInputs.read(file, ReadOptions.DEFAULTS, data.files(), notes::add, batch -> {});
             assertThat(List.of(importer.notes(), notes))
-                    .allMatch(lines -> lines.toString().contains("1 of 20 texts (line 6) are cut"));
+                    .allMatch(lines -> lines.toString().contains("1 of 20 texts (line 6) are cut"))
+                    .allMatch(lines -> lines.toString().contains("1 of 20 texts (line 9) are empty"));
         }
     }
 
