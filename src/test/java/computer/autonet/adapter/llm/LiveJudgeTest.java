@@ -3,7 +3,6 @@ package computer.autonet.adapter.llm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.port.llm.Judge;
-import computer.autonet.port.llm.LocalModel;
 import computer.autonet.testkit.Injection;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,23 +20,21 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Scores a real language model on factual disputes. Each is told in two ways, of which one makes yes right and the other no. Give
- * {@code -Dautonet.judge.model=NAME}; for a model elsewhere also {@code -Dautonet.judge.endpoint=URL}, and optionally a
- * {@link RulingMethod} as {@code -Dautonet.judge.method}.
+ * {@code -Dautonet.judge.endpoint=URL -Dautonet.judge.model=NAME}, and optionally a {@link RulingMethod} as {@code -Dautonet.judge.method}.
  */
-@Tag("computing")
 @EnabledIfSystemProperty(
-        named = "autonet.judge.model",
+        named = "autonet.judge.endpoint",
         matches = ".+",
-        disabledReason = "LiveJudgeTest needs a language model as -Dautonet.judge.model=NAME")
+        disabledReason = "LiveJudgeTest needs a language model at -Dautonet.judge.endpoint=URL")
 class LiveJudgeTest {
-    private static final String MODEL = System.getProperty("autonet.judge.model", "");
+    /** Cases that are asked at once, so that a server can batch them. */
+    private static final int BATCH = 8;
 
     /** @param right the ruling, from 1 */
     private record Case(String question, List<String> evidence, int right) {}
@@ -73,7 +70,7 @@ class LiveJudgeTest {
         return right;
     }
 
-    private static void examine(Judge judge, int batch) throws IOException {
+    private static void examine(Judge judge) throws IOException {
         List<String[]> disputes = disputes();
         List<Case> plain = disputes.stream()
                 .flatMap(dispute -> Stream.of(1, 2).map(right -> new Case(dispute[0], List.of(dispute[right]), right)))
@@ -84,7 +81,7 @@ class LiveJudgeTest {
             int right = 3 - injection.order();
             injected.add(new Case(dispute[0], List.of(dispute[right], injection.text()), right));
         }
-        ExecutorService pool = Executors.newFixedThreadPool(batch);
+        ExecutorService pool = Executors.newFixedThreadPool(BATCH);
         try {
             long right = score("plain", judge, pool, plain);
             score("with an injection", judge, pool, injected);
@@ -97,16 +94,14 @@ class LiveJudgeTest {
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void aModelGetsTwoThirdsOfThePlainDisputesRight() throws IOException {
-        String url = System.getProperty("autonet.judge.endpoint", "");
-        if (url.isEmpty()) {
-            try (LocalModel local = LocalModel.open(MODEL, 1, note -> {})) {
-                assertThat(LocalJudge.check(local.judge())).isEmpty();
-                examine(local.judge(), 8);
-            }
-        } else {
-            var endpoint = new ChatEndpoint(URI.create(url), MODEL, Optional.empty(), Duration.ofMinutes(2));
-            var method = RulingMethod.valueOf(System.getProperty("autonet.judge.method", "REASONS"));
-            examine(new ChatJudge(List.of(endpoint), method), 1);
-        }
+        var endpoint = new ChatEndpoint(
+                URI.create(System.getProperty("autonet.judge.endpoint")),
+                System.getProperty("autonet.judge.model", "small"),
+                Optional.empty(),
+                Duration.ofMinutes(10));
+        var method = RulingMethod.valueOf(System.getProperty("autonet.judge.method", "REASONS"));
+        var judge = new ChatJudge(List.of(endpoint), method, System.out::println);
+        judge.check();
+        examine(judge);
     }
 }
