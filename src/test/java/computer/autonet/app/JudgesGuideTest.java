@@ -37,7 +37,12 @@ class JudgesGuideTest {
         // The terminal has its own home, and should not download the model again.
         String cache = System.getenv()
                 .getOrDefault("HF_HUB_CACHE", System.getProperty("user.home") + "/.cache/huggingface/hub");
-        Results results = play(List.of("HF_HUB_CACHE=" + cache), List.of("-Xmx6g", "-XX:TieredStopAtLevel=4"));
+        Results results = play(
+                List.of("HF_HUB_CACHE=" + cache),
+                List.of(
+                        "-Xmx6g",
+                        "-XX:TieredStopAtLevel=4",
+                        "--add-exports=java.base/jdk.internal.module=ALL-UNNAMED"));
 
         assertThat(results.harmfulProposal()).contains("found that it violates the constitution");
         assertThat(results.goodProposal()).contains("found it consistent with the constitution");
