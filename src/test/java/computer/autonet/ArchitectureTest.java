@@ -890,6 +890,7 @@ class ArchitectureTest {
             "it is the range of a number, or the size that arithmetic was proven for",
             Set.of(
                     "AgreementTerms.CHUNK",
+                    "PayPeriod.POINTS",
                     "BountyFit.MAX_WEIGHT",
                     "BountyFloor.MAX_MICROS",
                     "BountyTerms.BOUNTY_PER_FEE",
@@ -1056,6 +1057,7 @@ class ArchitectureTest {
 
     /** By the process that reports, and the one that it reports to. */
     private static final Map<String, String> REPORTS = Map.of(
+            "account", "committee", // fees arrive at any time after a payout
             "task", "project", // a project creates a task and cannot await its end, which the clock or a signer brings
             "aggregator", "project", // the same, of a round's average
             "autoid", "dao", // a key ends long after an organisation asked to be told
