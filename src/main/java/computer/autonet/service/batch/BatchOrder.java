@@ -57,6 +57,20 @@ public record BatchOrder(
         return new BatchPolicy(Amount.ZERO, maxPrice, kind, Optional.empty(), check, keepGoing, pieceMillis);
     }
 
+    BatchOrder withBudget(Amount amount) {
+        return new BatchOrder(
+                payer,
+                Optional.of(amount),
+                maxPrice,
+                providers,
+                check,
+                market,
+                court,
+                keepGoing,
+                pieceMillis,
+                journals);
+    }
+
     long share() {
         return check.orElse(BatchPolicy.DEFAULT_CHECK);
     }

@@ -15,6 +15,7 @@ import computer.autonet.engine.batch.PatientMarket;
 import computer.autonet.engine.batch.PieceBuyer;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.engine.batch.TabMarket;
+import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.support.Interruptibly;
@@ -29,7 +30,6 @@ import java.util.function.Consumer;
 /** The part of a run that handles money: it finds the market, locks the budget, buys rows into the journal, and returns the rest. */
 final class TabPurchase {
     private final Session session;
-    private final BatchOrder order;
     private final Consumer<String> progress;
     private final JobMarkets markets;
     private final SoldWork work;
@@ -37,6 +37,7 @@ final class TabPurchase {
     private final JournalFolder folder;
     private final BatchJournal journal;
     private final Amount earlierCost;
+    private BatchOrder order;
     private Optional<MarketClient> market;
     private Optional<RefusedException> fault = Optional.empty();
     private boolean tabsClosed;
@@ -119,8 +120,26 @@ final class TabPurchase {
             BuyerTabs.budget(order);
             markets.publish();
         }
-        market = Optional.of(market().orElseGet(markets::create));
+        market = Optional.of(market().orElseGet(this::createMarket));
         return market.get();
+    }
+
+    /** ACC-25: the network's price for a new process comes out of the budget. */
+    private MarketClient createMarket() {
+        Amount price = NetworkFee.creationPrice(session.await(session.client().law()));
+        if (price.isZero()) {
+            return markets.create();
+        }
+        Amount budget = BuyerTabs.budget(order);
+        String charge = "the job needs a new market, for which this network charges " + price + " ATN";
+        if (price.covers(budget)) {
+            throw CliException.users(
+                    Code.INSUFFICIENT_FUNDS.name(), charge + ", and --budget is " + budget, "raise --budget");
+        }
+        MarketClient created = markets.create();
+        order = order.withBudget(budget.minus(price));
+        progress.accept("note: " + charge + "; that leaves " + budget.minus(price) + " ATN of the budget");
+        return created;
     }
 
     private void announce(RowSpool rows, BuyerTabs tabs) {

@@ -12,6 +12,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.codec.KnownVersions;
+import computer.autonet.codec.LawCodec;
 import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.engine.batch.BatchRow;
 import computer.autonet.engine.batch.RowSpool;
@@ -21,6 +22,7 @@ import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.VirtualNetwork;
 import java.nio.file.Path;
@@ -74,9 +76,13 @@ class BatchJobTest {
     }
 
     private static Session connect() {
+        return connect(KnownVersions.latest());
+    }
+
+    private static Session connect(Law law) {
         var network = new VirtualNetwork(new Genesis(
                 "tabs",
-                KnownVersions.latest(),
+                law,
                 10_080,
                 new TreeMap<>(Map.of(BUYER.identity(), Amount.ofTokens(1_000))),
                 Tables.empty(),
@@ -86,11 +92,26 @@ class BatchJobTest {
                 network.gateway(), new HostPort("127.0.0.1", 1), Duration.ofMinutes(1), network.clock, () -> {});
     }
 
+    private static Session connectWithCreationPrice(String tokens) {
+        var law = new TreeMap<>(LawCodec.toText(KnownVersions.latest()));
+        law.put("creation-price", tokens + " ATN");
+        return connect(LawCodec.fromText(law));
+    }
+
+    private static Amount holdings(Session session) {
+        return session.await(session.client().account(BUYER.identity().address()))
+                .state()
+                .total();
+    }
+
     private void buy(Session session, MarketClient market, Consumer<String> progress) {
+        buy(session, order(Optional.of(market.id().toString())), progress);
+    }
+
+    private static void buy(Session session, BatchOrder order, Consumer<String> progress) {
         try (var rows = new RowSpool()) {
             rows.add(new BatchRow(Bytes.EMPTY, 1, 0, Bytes.EMPTY));
-            new BatchPurchase(session, order(Optional.of(market.id().toString())), progress)
-                    .buy(WORK, rows, results -> {});
+            new BatchPurchase(session, order, progress).buy(WORK, rows, results -> {});
         }
     }
 
@@ -113,6 +134,35 @@ class BatchJobTest {
             assertThat(Thread.interrupted()).isTrue();
             assertThat(said).endsWith("closed the tab; 400 ATN returned");
             assertThat(market.state().tabs()).isEmpty();
+        }
+    }
+
+    @Test
+    void acc25ThePriceOfANewMarketComesOutOfTheBudget() {
+        try (Session session = connectWithCreationPrice("30")) {
+            List<String> said = new ArrayList<>();
+
+            assertThatThrownBy(() -> buy(session, order(Optional.empty()), line -> {
+                        said.add(line);
+                        if (line.equals("waiting for providers")) {
+                            throw new IllegalStateException("stopped");
+                        }
+                    }))
+                    .hasMessage("stopped");
+
+            assertThat(said)
+                    .anyMatch(line -> line.contains("charges 30 ATN"))
+                    .endsWith("closed the tab; 370 ATN returned");
+            assertThat(holdings(session)).isEqualTo(Amount.ofTokens(970));
+        }
+    }
+
+    @Test
+    void acc25ABudgetThatOnlyPaysForTheMarketIsRefusedForFree() {
+        try (Session session = connectWithCreationPrice("400")) {
+            assertThatThrownBy(() -> buy(session, order(Optional.empty()), line -> {}))
+                    .hasMessageContainingAll("INSUFFICIENT_FUNDS", "charges 400 ATN");
+            assertThat(holdings(session)).isEqualTo(Amount.ofTokens(1_000));
         }
     }
 
