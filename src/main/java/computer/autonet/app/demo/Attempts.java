@@ -4,6 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.MemberKey;
@@ -37,7 +38,7 @@ final class Attempts {
             long roundOpenedMillis,
             long endedMillis) {}
 
-    /** What a member has earned and was charged in all. The project's state forgets that when the member leaves. */
+    /** What a member has earned after the network fee, and was charged in all. The project's state forgets that when the member leaves. */
     record Balance(Amount earned, Amount charged) {
         static final Balance NONE = new Balance(Amount.ZERO, Amount.ZERO);
 
@@ -57,13 +58,16 @@ final class Attempts {
     private final Map<MemberKey, Balance> balances = new ConcurrentHashMap<>();
     private final List<ProjectEvent.StampSlashed> stamps = new ArrayList<>();
     private final Set<Identity> stampers = ConcurrentHashMap.newKeySet();
+    private NetworkFee fee = NetworkFee.NONE;
     private int round;
     private long roundOpenedMillis;
 
     /** Called for one entry at a time, in order. */
     void follow(SealedEntry entry) {
         for (Event event : entry.draft().events()) {
-            if (event instanceof ProjectEvent.RoundOpened opened) {
+            if (event instanceof ProjectEvent.Founded founded) {
+                fee = new NetworkFee(founded.networkFee());
+            } else if (event instanceof ProjectEvent.RoundOpened opened) {
                 if (opened.round() != round) {
                     round = opened.round();
                     roundOpenedMillis = entry.draft().timestampMillis();
@@ -73,7 +77,8 @@ final class Attempts {
                 balances.merge(charged.member(), new Balance(Amount.ZERO, charged.amount()), Balance::plus);
             } else if (event instanceof ProjectEvent.AttemptEnded ended) {
                 for (Earning earning : ended.earnings()) {
-                    balances.merge(earning.member(), new Balance(earning.amount(), Amount.ZERO), Balance::plus);
+                    balances.merge(
+                            earning.member(), new Balance(fee.net(earning.amount()), Amount.ZERO), Balance::plus);
                 }
                 items.add(new Ended(new Attempt(
                         ended.summary(),

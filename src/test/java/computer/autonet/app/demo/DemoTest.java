@@ -1,6 +1,7 @@
 package computer.autonet.app.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -52,9 +53,13 @@ class DemoTest {
             assertThat(p.slashed()).isZero();
         });
         assertThat(ran.earned())
-                .as("what the rounds say was earned; the rest is back in the escrow")
-                .isEqualByComparingTo(
-                        result.rounds().stream().map(DemoResult.Round::earned).reduce(BigDecimal.ZERO, BigDecimal::add))
+                .as("what the rounds say was earned, less the network fee")
+                .isCloseTo(
+                        result.rounds().stream()
+                                .map(DemoResult.Round::earned)
+                                .reduce(BigDecimal.ZERO, BigDecimal::add)
+                                .multiply(new BigDecimal("0.98")),
+                        within(new BigDecimal("1e-12")))
                 .isBetween(new BigDecimal(3 * 400), new BigDecimal(3_000));
         assertThat(result.ledger().held()).isEqualByComparingTo(result.ledger().issued());
         assertThat(new Verifier(new ExportFolder(Path.of(result.log().path())))

@@ -90,14 +90,17 @@ record Ran(DemoResult result, String screen) {
         if (adversary.behaviour().equals("insider")) {
             return new BigDecimal("1.5");
         }
-        boolean coordinates =
-                adversary.role().equals("coordinator") && adversary.behaviour().equals("withhold");
-        return coordinates ? BigDecimal.ONE : BigDecimal.ZERO;
+        return withholdsBeacons(adversary) ? BigDecimal.ONE : BigDecimal.ZERO;
+    }
+
+    /** It coordinates honestly. Its fines follow the validators' last payout, which a short demo may not have had (COMM-12). */
+    private static boolean withholdsBeacons(DemoResult.Participant adversary) {
+        return adversary.role().equals("coordinator") && adversary.behaviour().equals("withhold");
     }
 
     static boolean breaksCommitments(DemoResult.Participant adversary) {
         boolean forges =
                 adversary.role().equals("solver") && adversary.behaviour().equals("lazy");
-        return forges || !UNCHARGED.contains(adversary.behaviour());
+        return forges || !(UNCHARGED.contains(adversary.behaviour()) || withholdsBeacons(adversary));
     }
 }

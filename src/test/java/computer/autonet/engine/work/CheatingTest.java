@@ -380,7 +380,7 @@ class CheatingTest {
     }
 
     @Test
-    void comm08ARoundGoesOnWithoutAMemberThatWithholdsWhichIsChargedOnce() {
+    void comm08Comm12ARoundGoesOnWithoutASilentValidatorWhichPaysNothingBeforeAPayout() {
         try (var town = new Town(1, 2, 3)) {
             SigningKey silent = Town.key(20);
             Identity who = silent.identity();
@@ -396,7 +396,7 @@ class CheatingTest {
             town.staff(town.engine(), 2, 3);
             town.finishes();
             var member = Tables.at(Town.get(town.client.committee()).state().members(), who);
-            assertThat(member.stake()).isEqualTo(Amount.ofTokens(495));
+            assertThat(member.stake()).isEqualTo(Amount.ofTokens(500));
             assertThat(member.present()).isFalse();
         }
     }

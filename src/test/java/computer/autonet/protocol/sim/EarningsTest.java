@@ -225,8 +225,9 @@ class EarningsTest {
                     .orElseThrow();
             assertThat(pending(served, solver))
                     .isEqualTo(workshop.state()
-                            .terms()
-                            .updatePay(workshop.world.genesis.law())
+                            .escrow()
+                            .fee()
+                            .net(workshop.state().terms().updatePay(workshop.world.genesis.law()))
                             .units());
             workshop.complete();
             assertMatchesLedger(served, workshop.world, workshop.workers);
@@ -238,7 +239,7 @@ class EarningsTest {
 
     @Test
     void http20EveryRoleOfAProjectWithSolversDataAddsUp() throws IOException {
-        var cheats = new TreeMap<>(Map.of(5, Behaviour.SILENT, 10, Behaviour.WITHHOLD_OUTPUT));
+        var cheats = new TreeMap<>(Map.of(5, Behaviour.SILENT));
         var workshop = new Workshop(3, cheats, 2);
         workshop.run();
         try (var served = new ServedWorld(workshop.world(), folder)) {
@@ -247,7 +248,6 @@ class EarningsTest {
                     workshop.world(),
                     IntStream.range(1, Workshop.PEOPLE).boxed().toList());
             assertThat(reasons(served, 5)).containsExactly("MISSED_DEADLINE");
-            assertThat(reasons(served, 10)).contains("MISSED_BEACON");
             assertThat(Stream.of(1, 2, 3, 4).flatMap(person -> reasons(served, person).stream()))
                     .contains("PROPOSER_PAY");
         }
@@ -277,8 +277,8 @@ class EarningsTest {
         buyer.ask(question, 10);
         try (var served = new ServedWorld(sim.workshop.world, folder)) {
             assertThat(pending(served, SimulatedMarket.DEAR))
-                    .as("ten units less the royalty")
-                    .isEqualTo(Amount.parseTokens("0.024").units());
+                    .as("ten units less the royalty and the fee")
+                    .isEqualTo(Amount.parseTokens("0.02352").units());
             honest.close();
             sim.market.submit(SimulatedMarket.key(SimulatedMarket.BUYER), sim.ask(buyer.tab(), SimulatedMarket.DEAR));
             sim.workshop.until(() -> sim.state().pending().isEmpty());
@@ -375,6 +375,6 @@ class EarningsTest {
                 .toList();
         assertThat(earned).singleElement().asString().contains("\"project\":", "\"who\":", "\"role\":\"solver\"");
         assertThat(new ObjectMapper().readTree(earned.get(0)).get("amount").asDouble())
-                .isCloseTo(run.profit(1), Offset.offset(1e-9));
+                .isCloseTo(0.98 * run.profit(1), Offset.offset(1e-9));
     }
 }

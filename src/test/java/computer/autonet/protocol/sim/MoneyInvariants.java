@@ -51,14 +51,18 @@ record MoneyInvariants(World world) {
 
     /** After its users have left, a process holds no lock, and nothing is stranded in its own account. */
     void assertReleasedBy(ProcessId holder) {
-        assertThat(locks().filter(held ->
-                        held.lock().holder().equals(holder) && !held.lock().released()))
-                .as("locks that %s still holds", holder)
-                .isEmpty();
+        assertHoldsNoLock(holder);
         world.read(world.account(new Identity(holder.hash())), AccountState.class)
                 .ifPresent(escrow -> assertThat(escrow.totals().values())
                         .as("money left in the account of %s", holder)
                         .allMatch(Amount::isZero));
+    }
+
+    void assertHoldsNoLock(ProcessId holder) {
+        assertThat(locks().filter(held ->
+                        held.lock().holder().equals(holder) && !held.lock().released()))
+                .as("locks that %s still holds", holder)
+                .isEmpty();
     }
 
     /** No account refused a payment that this process ordered from a lock. */

@@ -24,8 +24,10 @@ import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyUse;
+import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.learning.Parameters;
@@ -34,6 +36,7 @@ import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundSummary;
@@ -54,6 +57,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Workshop} for owner-supplied data: the real engines on virtual time. Tests set the fields, then call {@link #start}. */
@@ -357,12 +361,33 @@ class OwnerDataWorkshop {
                 .getValue();
     }
 
-    /** Earnings less charges in ATN, from the ledger. */
+    /** Earnings less charges in ATN, from the ledger. The project's network fee is added back, and pay as a validator is left out. */
     double profit(int person) {
         Amount total = world.read(world.account(identity(person)), AccountState.class)
                 .orElseThrow()
                 .total();
-        return total.units().subtract(Workshop.BEGINNING.units()).doubleValue() / 1e18;
+        Amount others = Workshop.BEGINNING.plus(validatorPay(person));
+        return total.plus(fees(person)).units().subtract(others.units()).doubleValue() / 1e18;
+    }
+
+    private Amount fees(int person) {
+        return Stream.concat(
+                        logged(project(), ProjectEvent.AttemptEnded.class).stream()
+                                .map(ProjectEvent.AttemptEnded::earnings),
+                        logged(project(), ProjectEvent.RoundSettled.class).stream()
+                                .map(ProjectEvent.RoundSettled::earnings))
+                .flatMap(List::stream)
+                .filter(earning -> earning.member().identity().equals(identity(person)))
+                .map(earning -> state().escrow().fee().on(earning.amount()))
+                .reduce(Amount.ZERO, Amount::plus);
+    }
+
+    private Amount validatorPay(int person) {
+        return logged(world.account(new Identity(NetworkFee.collector(world.genesis))), AccountEvent.Sent.class)
+                .stream()
+                .filter(sent -> sent.to().equals(identity(person).address()))
+                .map(AccountEvent.Sent::amount)
+                .reduce(Amount.ZERO, Amount::plus);
     }
 
     List<String> troubles() {

@@ -70,7 +70,8 @@ class ProjectMoneyTest {
         var money = new MoneyInvariants(workshop.world);
         ProcessId committee = workshop.world.committee();
         money.assertReleasedBy(workshop.project());
-        money.assertReleasedBy(committee);
+        // Its account keeps the fees for the next validators.
+        money.assertHoldsNoLock(committee);
         money.assertPaymentsCovered(committee);
         money.assertEveryLockEnds();
 

@@ -122,7 +122,8 @@ final class ProposerWorkshop extends OwnerDataWorkshop {
         double paid = state().roster().values().stream()
                 .mapToDouble(member -> Double.parseDouble(member.earned().toString()))
                 .sum();
-        assertThat(profit(OWNER)).as("the owner has back what nobody earned").isCloseTo(-paid, within(1e-6));
+        // Members show their pay after the network fee.
+        assertThat(profit(OWNER)).as("the owner has back what nobody earned").isCloseTo(-paid / 0.98, within(1e-6));
     }
 
     void assertLeavingReleasesEverything() {

@@ -120,13 +120,18 @@ class ValidatorPayTest {
     }
 
     @Test
-    void comm12AMissedBeaconCostsThePayForOneCheckpointAndGoesToTheTreasury() {
+    void comm12AMissedBeaconCostsThePayForOneCheckpointAndGoesToTheTreasury(@TempDir Path folder) throws IOException {
         network.collect(14);
         network.checkpoint(ALL);
         network.payday(ALL);
         network.beacon(WITHOUT_3);
         assertThat(network.gain(3)).as("paid 2 ATN for two checkpoints").isCloseTo(1, ROUNDING);
         assertThat(network.total(network.world.genesis.treasury().address())).isCloseTo(1, ROUNDING);
+        try (var served = new ServedWorld(network.world, folder)) {
+            assertThat(served.postings(network.identity(3)))
+                    .extracting(AccountPosting::getReason)
+                    .containsExactly("VALIDATOR_PAY", "MISSED_BEACON");
+        }
     }
 
     @Test

@@ -8,6 +8,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.protocol.aggregator.AggregatorEvent;
+import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import java.util.Map;
@@ -52,7 +53,7 @@ class WorkshopTest {
         assertThat(heads(1)).isEqualTo(heads(1));
     }
 
-    /** COMM-08, PROC-25, PROJ-21: whoever comes after a draw, or from the future, has no part in it; withheld outputs cost. */
+    /** COMM-08, PROC-25, PROJ-21: whoever comes after a draw, or from the future, has no part in it; a withholder is set aside. */
     @ParameterizedTest
     @CsvSource({"5,LATE_JOINER", "10,LATE_JOINER", "5,CLOCK", "10,WITHHOLD_OUTPUT"})
     void whoTriesToChooseADrawGainsNothing(int person, Behaviour behaviour) {
@@ -64,7 +65,10 @@ class WorkshopTest {
                         Workshop.key(person == 10 ? 10 : 11).identity())
                 .stake();
         if (behaviour == Behaviour.WITHHOLD_OUTPUT) {
-            assertThat(left).isLessThan(Law.FIRST.amount(Parameter.COMMITTEE_STAKE));
+            assertThat(workshop.world().host(workshop.world().committee()).journal.stream()
+                            .flatMap(stored -> stored.draft().events().stream()))
+                    .anyMatch(event -> event instanceof CommitteeEvent.BeaconMade made
+                            && made.silent().contains(Workshop.key(person).identity()));
         } else {
             assertThat(workshop.earned(person)).isEqualTo(Amount.ZERO);
             assertThat(left).isEqualTo(Law.FIRST.amount(Parameter.COMMITTEE_STAKE));

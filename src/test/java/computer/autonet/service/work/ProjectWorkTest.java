@@ -89,11 +89,15 @@ class ProjectWorkTest {
 
     @BeforeEach
     void begin() {
+        begin(KnownVersions.latest());
+    }
+
+    private void begin(Law law) {
         var allocations = new TreeMap<Identity, Amount>();
         allocations.put(OWNER.identity(), Amount.ofTokens(100_000));
         allocations.put(ME.identity(), Amount.ofTokens(100_000));
         OTHERS.forEach(other -> allocations.put(other.identity(), Amount.ofTokens(10_000)));
-        Law dear = KnownVersions.latest().with(Parameter.AGGREGATOR_STAKE, 1_500_000_000);
+        Law dear = law.with(Parameter.AGGREGATOR_STAKE, 1_500_000_000);
         var genesis = new Genesis("work", dear, 1, allocations, Tables.empty(), OWNER.identity(), List.of());
         network = new InMemoryNetwork(genesis, local.materializer());
         client = new NetworkClient(new NodeGateway(network, local.materializer()));
@@ -275,6 +279,10 @@ class ProjectWorkTest {
 
     @Test
     void node15_aChargeForSilenceOnTheNetworksCommitteeIsToldToo() throws Exception {
+        // Later rules fine a validator only after a payout.
+        work.close();
+        engine.close();
+        begin(KnownVersions.latest().with(Parameter.RULES_VERSION, 5));
         ProcessId project =
                 new TinyProject(1, 1, 3, PhaseTimes.each(60_000), Optional.of(OWNER.identity())).found(client, OWNER);
         var coordinator = ParticipantConfig.of(Role.COORDINATOR, "me", Stake.USUAL, Optional.empty());
