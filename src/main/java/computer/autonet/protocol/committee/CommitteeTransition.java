@@ -195,9 +195,11 @@ final class CommitteeTransition {
 
     /** COMM-08, COMM-12: a higher fine would exceed the income of a validator that sleeps at night on a quiet network. */
     private Amount beaconFine(Identity who) {
-        return RulesFeature.PROPORTIONAL_FINES.isEnacted(context.law())
-                ? shareOfStake(who).min(state.checkpointPay(who))
-                : shareOfStake(who);
+        if (!RulesFeature.PROPORTIONAL_FINES.isEnacted(context.law())) {
+            return shareOfStake(who);
+        }
+        // Beacons that only change the validator set also occur on a network that pays nothing.
+        return state.waiting().isEmpty() ? Amount.ZERO : shareOfStake(who).min(state.checkpointPay(who));
     }
 
     private void charge(Identity who, Amount amount) {

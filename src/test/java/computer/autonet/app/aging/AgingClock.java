@@ -81,7 +81,7 @@ final class AgingClock extends MachineClock {
         return progressed;
     }
 
-    /** Repeats a step at its real period while logs grow. Idle time is skipped: pauses grow to half of it, until the next entry. */
+    /** Repeats a step at its real period while logs grow. Idle time is skipped: pauses grow with it, until the next entry. */
     void poll(Duration period, Runnable step) {
         var poll = new Poll(period.toMillis(), step);
         polls.add(poll);
@@ -121,7 +121,7 @@ final class AgingClock extends MachineClock {
             task = schedule(millis, () -> {
                 step.run();
                 long idleMillis = millis() - Math.max(startMillis, ledger.lastEntryMillis());
-                pause(Math.max(periodMillis, idleMillis / 2));
+                pause(Math.max(periodMillis, ledger.pauseMillis(idleMillis)));
                 ledger.wakeAtNextEntry(AgingClock.this);
             });
         }

@@ -17,6 +17,7 @@ import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -40,6 +41,9 @@ final class AgingLedger extends SimulatedLedger<MappedProcess<?, ?, ?>> {
 
     /** Created, and not yet seen to their end. */
     final List<ProcessId> openProjects = new ArrayList<>();
+
+    /** Whether workers sleep, and so interrupt the idle time every few hours. */
+    boolean nights;
 
     private final ConstitutionGuard guard = new ConstitutionGuard();
     private final Map<ProcessId, Set<Runnable>> watchers = new HashMap<>();
@@ -115,6 +119,14 @@ final class AgingLedger extends SimulatedLedger<MappedProcess<?, ?, ?>> {
 
     void wakeAtNextEntry(AgingClock machine) {
         sleepers.add(machine);
+    }
+
+    /** How long a poll pauses after this time without an entry. Between projects it backs off faster, since polls dominate the CPU time. */
+    long pauseMillis(long idleMillis) {
+        boolean resting = nights && openProjects.isEmpty() && idleMillis > 30_000;
+        return Math.max(
+                idleMillis / 2,
+                resting ? Math.min(8 * idleMillis, Duration.ofHours(6).toMillis()) : 0);
     }
 
     long lastEntryMillis() {

@@ -144,6 +144,7 @@ final class AgingNetwork implements AutoCloseable {
                 CommitteeCommand.Enrol.stake(ledger.committee(), Amount.ofTokens(1_000), ledger.nowMillis()));
         // Work may have to wait for several mornings.
         stall = Duration.ofDays(3);
+        ledger.nights = true;
         sleep.begin();
     }
 
@@ -249,8 +250,17 @@ final class AgingNetwork implements AutoCloseable {
         return project(project);
     }
 
+    /** Runs until a new entry is certified. After a night without a quorum, validators may wait for ten minutes before they propose again. */
+    void awaitCheckpoints() {
+        if (ledger.nights) {
+            until("a quorum of validators", this::hasQuorum);
+            submit(OWNER, ledger.account(OWNER.identity()), new AccountCommand.Accept(List.of()));
+            settle();
+        }
+    }
+
     /** Whether the validators that are awake can make checkpoints and beacons. */
-    boolean hasQuorum() {
+    private boolean hasQuorum() {
         CommitteeState validators = ledger.validators();
         List<Identity> awake = workers.stream()
                 .filter(WorkerMachine::isAwake)
@@ -323,7 +333,7 @@ final class AgingNetwork implements AutoCloseable {
         }
     }
 
-    private String report(String problem) {
+    String report(String problem) {
         String text =
                 "after " + finished + " projects, at " + Instant.ofEpochMilli(ledger.nowMillis()) + ": " + problem;
         ("FAILED " + text + "\n" + diagnosis()).lines().forEach(line -> System.out.println("autonet.soak " + line));

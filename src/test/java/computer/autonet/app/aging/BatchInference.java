@@ -91,7 +91,8 @@ final class BatchInference {
             return state.tabs().isEmpty() && state.providers().isEmpty();
         });
         Amount cost = payments.assertSettled(market, earnings(market));
-        assertThat(cost).as("cost of %s", market).isBetween(price(ROWS), BUDGET);
+        // Two random rows can be equal, and are then bought once.
+        assertThat(cost).as("cost of %s", market).isBetween(price(ROWS - ROWS / 100), BUDGET);
         // A late piece is bought twice, and its first answer may come after the report.
         if (!report.has("unanswered")) {
             assertThat(Amount.parseTokens(report.required("cost").asText()))

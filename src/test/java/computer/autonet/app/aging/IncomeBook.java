@@ -97,8 +97,8 @@ final class IncomeBook {
         return payments.getOrDefault(process, Map.of());
     }
 
-    /** A Markdown table with one row for each role. */
-    List<String> table() {
+    /** Prints a Markdown table with one row for each role. */
+    void print() {
         List<String> lines = new ArrayList<>(List.of(
                 "| role | parties | income, ATN | fines, ATN | number of fines | smallest gain, ATN |",
                 "|---|---|---|---|---|---|"));
@@ -117,7 +117,7 @@ final class IncomeBook {
                     all.stream().mapToInt(page -> page.finesCount).sum(),
                     all.stream().mapToDouble(Page::gain).min().orElse(0)));
         }
-        return lines;
+        lines.forEach(line -> System.out.println("autonet.soak " + line));
     }
 
     /** In no role. The reporter's own payments are neither income nor fines, so its balance is compared too. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.app.aging.CancelledProject.Phase;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.RefusedException;
 import computer.autonet.port.market.MarketFunction;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -75,9 +76,11 @@ final class OtherJobs {
 
     private void runNext() {
         network.sleep.postpone(true);
-        network.until("a quorum of validators", network::hasQuorum);
+        network.awaitCheckpoints();
         try {
             outcomes.add(cycle.get(outcomes.size() % cycle.size()).run());
+        } catch (RefusedException e) {
+            throw new AssertionError(network.report(String.valueOf(e.getMessage())), e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -68,6 +68,7 @@ record Workload(int days, int projects, int incidentEvery, int otherJobs, boolea
                     network.settle();
                     network.ledger.audit.assertLedgerSums();
                     growth.print();
+                    network.ledger.income.print();
                 }
             });
             String summary = growth.summary();
@@ -76,7 +77,7 @@ record Workload(int days, int projects, int incidentEvery, int otherJobs, boolea
             others.assertLocksEnded();
             network.settle();
             network.ledger.audit.assertLedgerSums();
-            network.ledger.income.table().forEach(line -> System.out.println("autonet.soak " + line));
+            network.ledger.income.print();
             network.ledger.income.assertPaidByStake();
             if (nights) {
                 network.ledger.income.assertNobodyIsPoorer();

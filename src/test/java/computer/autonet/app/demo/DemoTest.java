@@ -85,7 +85,7 @@ class DemoTest {
         assertThat(again.result().log().entries())
                 .isGreaterThanOrEqualTo(result.log().entries());
         assertThat(Ran.demo(options(3)).exportedLogs())
-                .as("told again no log grows but the committee's, which goes on until all heads are certified")
+                .as("told again no log grows but the validators', which go on until all heads are certified")
                 .isEqualTo(again.exportedLogs());
     }
 

@@ -1,6 +1,8 @@
 package computer.autonet.app.demo;
 
 import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.cli.progress.Screen;
 import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import java.io.ByteArrayOutputStream;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A demo that came to its end, with what it showed. */
 record Ran(DemoResult result, String screen) {
@@ -53,13 +56,20 @@ record Ran(DemoResult result, String screen) {
                 .toList();
     }
 
-    /** The SHA-256 of each exported log by its file's name, without the committee's. */
+    /** The SHA-256 of each exported log by its file's name, without those that a checkpoint and its payout extend. */
     Map<String, Hash> exportedLogs() throws IOException {
+        Hash network = Hash.ofHex(result.network());
+        Stream<Hash> validators = honest("coordinator").stream().map(participant -> Hash.ofHex(participant.address()));
+        List<String> accounts = Stream.concat(
+                        Stream.of(ProcessId.committee(network).hash()), validators)
+                .map(owner -> "account-"
+                        + ProcessId.owned(Kind.ACCOUNT, network, owner).hash().toHex())
+                .toList();
         var logs = new TreeMap<String, Hash>();
         try (var files = Files.newDirectoryStream(Path.of(result.log().path(), "log"))) {
             for (Path file : files) {
                 String name = file.getFileName().toString();
-                if (!name.startsWith("committee-")) {
+                if (!name.startsWith("committee-") && !accounts.contains(name)) {
                     logs.put(name, Hash.digest(Files.readAllBytes(file)));
                 }
             }

@@ -154,6 +154,17 @@ class ValidatorPayTest {
     }
 
     @Test
+    void comm12ASleeperIsNotFinedForANewcomersBeacon() {
+        network.beacon(ALL);
+        network.collect(7);
+        network.payday(ALL);
+        network.enrol(4, 500);
+        network.checkpoint(WITHOUT_3);
+        assertThat(network.state().electorate()).doesNotContain(network.identity(3));
+        assertThat(network.gain(3)).isCloseTo(1, ROUNDING);
+    }
+
+    @Test
     void comm13ANewcomerIsPaidAlthoughNoProcessNeedsABeacon() {
         network.beacon(ALL);
         network.enrol(4, 500);
