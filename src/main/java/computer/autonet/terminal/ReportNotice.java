@@ -121,6 +121,8 @@ public record ReportNotice(
         return row.with("trial", trial)
                 .with("answered", answered)
                 .with("answer by", answerBy.map(Instant::toString))
-                .with("the owner answers with", answerCommand());
+                .with(
+                        "the owner answers with",
+                        Report.reworded("jury evidence", answerCommand().orElse("nothing; the time is over")));
     }
 }

@@ -31,8 +31,9 @@ record ProjectListing(Map<ProcessId, ProjectState.Founded> states, List<ReportNo
 
     private Report row(ProcessId id, ProjectState.Founded state, Law law) {
         Report row = ProjectReport.line(id, state, law);
+        String stage = ProjectStatus.stage(state, law);
         return reports.stream().anyMatch(report -> report.project().equals(id))
-                ? row.with("stage", "reported; " + ProjectStatus.stage(state, law))
+                ? row.with("stage", Report.reworded(stage, "reported; " + stage))
                 : row;
     }
 }

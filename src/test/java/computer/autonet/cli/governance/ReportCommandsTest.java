@@ -91,9 +91,13 @@ class ReportCommandsTest extends AtAShell {
             "jury evidence " + ProcessId.parse(trial).brief()
         };
         assertThat(field("/openReports/0/trial", "project show " + project)).isEqualTo(trial);
+        assertThat(field("/openReports/0/theOwnerAnswersWith", "project show " + project))
+                .isEqualTo("jury evidence");
         assertThat(field("/openReports/0/project", "project list")).isEqualTo(project);
         assertThat(ok("project", "show", project).out()).contains(notice);
         assertThat(ok("project", "list").out()).contains(notice).contains("reported; ");
+        // Anybody can report, so a script that waits for a stage must still see it.
+        assertThat(field("/projects/0/stage", "project list")).isEqualTo(field("/stage", "project show " + project));
         assertThat(ok("project", "watch", project, "--no-follow").err()).contains(notice);
         assertThat(ok("project", "close", project, "--as", "alice").out()).contains(notice);
     }
