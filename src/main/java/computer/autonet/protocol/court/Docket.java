@@ -51,6 +51,42 @@ public record Docket(
         seated = List.copyOf(seated);
     }
 
+    /** Without an appeal to named jurors. */
+    public Docket(
+            ProcessId trial,
+            String question,
+            List<Hash> parties,
+            List<Ruling> rulings,
+            Amount sum,
+            List<Fund> funds,
+            List<Identity> seated,
+            long askedMillis,
+            boolean over,
+            Optional<Hash> text,
+            long raisedMillis,
+            Optional<ProcessId> proposal,
+            boolean confidential,
+            Optional<ReferredChallenge> challenge,
+            Optional<ReportedProject> report) {
+        this(
+                trial,
+                question,
+                parties,
+                rulings,
+                sum,
+                funds,
+                seated,
+                askedMillis,
+                over,
+                text,
+                raisedMillis,
+                proposal,
+                confidential,
+                challenge,
+                report,
+                Optional.empty());
+    }
+
     /** Without an open report. */
     public Docket(
             ProcessId trial,
@@ -82,7 +118,6 @@ public record Docket(
                 proposal,
                 confidential,
                 challenge,
-                Optional.empty(),
                 Optional.empty());
     }
 
