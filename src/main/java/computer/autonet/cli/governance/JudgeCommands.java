@@ -247,7 +247,7 @@ public final class JudgeCommands implements Runnable {
             description = {
                 "Show a trial's question, each judge's language model and reason, and the outcome.",
                 "The blob listed with each vote holds the exact prompt and response: see blob get.",
-                "With --replay, the exit status is 1 if a vote is false or could not be checked."
+                "With --replay, the exit status is 1 if a vote is false or could not be fully checked."
             },
             footer = {
                 "Example: autonet judge show trial:1234abcd",
@@ -272,7 +272,7 @@ public final class JudgeCommands implements Runnable {
                             names = "--model",
                             paramLabel = "NAME",
                             description = "For --replay: the judges' model, as a Hugging Face name or a folder"
-                                    + " (default: download the one that their transcripts name).")
+                                    + " (default: the one that their transcripts name, if it is on this machine).")
                     @Nullable
                     String model,
             @Mixin KeystoreOptions keystore,

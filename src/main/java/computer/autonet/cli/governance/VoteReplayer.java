@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 public interface VoteReplayer {
     /**
      * @param reasons has the session, and the key for a private trial
-     * @param model the name or folder of the judges' model; if empty, the names in their transcripts are used
+     * @param model the name or folder of the judges' model; if empty, a model that their transcripts name is used, but never downloaded
      */
     record Request(
             JudgeReasons reasons,
@@ -27,6 +27,6 @@ public interface VoteReplayer {
                 .orElseThrow();
     }
 
-    /** Adds the findings to the report. True if a vote was confirmed, and no replayable vote is false or unchecked. */
+    /** Adds the findings to the report. True if a vote was confirmed, and every other replayable vote is confirmed or an abstention. */
     boolean replay(Request request, Report report, Consumer<String> progress);
 }

@@ -7,6 +7,8 @@ import computer.autonet.cli.governance.VoteReplayer;
 import computer.autonet.engine.governance.jury.VoteReplay;
 import computer.autonet.engine.governance.jury.VoteReplay.Outcome;
 import computer.autonet.engine.governance.jury.VoteReplay.Result;
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.port.llm.JudgeTranscript;
 import computer.autonet.port.llm.LocalModel;
 import computer.autonet.protocol.trial.ReplayableModel;
@@ -33,37 +35,43 @@ public final class LocalVoteReplayer implements VoteReplayer {
                 .filter(vote -> ReplayableModel.parse(vote.seat().model()).isPresent())
                 .toList();
         Map<Vote, Result> results = replayAll(request, replayable, progress);
+        String missingModel = missingModel(replayable);
         List<Report> rows = new ArrayList<>();
         for (Vote vote : request.votes()) {
             Result otherwise = notReplayed(
                     replayable.contains(vote)
-                            ? "no transcript names its model; give the name or folder with --model"
+                            ? missingModel
                             : "the judge asked an endpoint, whose answers cannot be reproduced");
             rows.add(row(request, vote, results.getOrDefault(vote, otherwise)));
         }
         List<Vote> falseVotes = replayable.stream()
                 .filter(vote -> has(results, vote, Outcome.FALSE))
                 .toList();
-        long confirmed = replayable.stream()
-                .filter(vote ->
-                        has(results, vote, Outcome.CONFIRMED) || has(results, vote, Outcome.CONFIRMED_WITHOUT_FILES))
-                .count();
-        long abstained = replayable.stream()
-                .filter(vote -> has(results, vote, Outcome.ABSTAINED))
-                .count();
-        long unchecked = request.votes().size() - confirmed - abstained - falseVotes.size();
+        long confirmed = count(results, Outcome.CONFIRMED);
+        long abstained = count(results, Outcome.ABSTAINED);
+        // A judge can change its model's answer by leaving out a party's file, so such a vote is not counted as
+        // confirmed.
+        long partial = count(results, Outcome.CONFIRMED_WITHOUT_FILES);
+        long unchecked = request.votes().size() - confirmed - abstained - partial - falseVotes.size();
         report.with(
                 "replay",
                 request.votes().isEmpty()
                         ? "no judge has revealed a vote"
                         : confirmed + " confirmed, " + falseVotes.size() + " false, " + abstained + " abstained, "
-                                + unchecked + " not replayed");
+                                + unchecked + " not replayed"
+                                + (partial == 0 ? "" : ", " + partial + " confirmed without files"));
         if (!falseVotes.isEmpty()) {
             report.with("grounds for appeal", grounds(request, falseVotes))
                     .with("appeal", Appeals.command(request.id(), request.trial()));
         }
         report.with("limits", LIMITS).with("replayed", rows);
         return confirmed > 0 && confirmed + abstained == replayable.size();
+    }
+
+    private static long count(Map<Vote, Result> results, Outcome outcome) {
+        return results.values().stream()
+                .filter(result -> result.outcome() == outcome)
+                .count();
     }
 
     private static boolean has(Map<Vote, Result> results, Vote vote, Outcome outcome) {
@@ -75,12 +83,13 @@ public final class LocalVoteReplayer implements VoteReplayer {
     private static Map<Vote, Result> replayAll(Request request, List<Vote> votes, Consumer<String> progress) {
         Map<Vote, Result> results = new HashMap<>();
         List<Vote> open = new ArrayList<>(votes);
+        LocalModel.Opener opener = request.model().isPresent() ? LocalModel::open : withoutDownloads(LocalModel::open);
         for (String name : request.model().map(List::of).orElseGet(() -> namedModels(votes))) {
             if (open.isEmpty()) {
                 break;
             }
-            progress.accept("replaying with " + name + "; on a CPU this can take minutes");
-            try (LocalModel model = LocalModel.open(name, Runtime.getRuntime().availableProcessors(), progress)) {
+            try (LocalModel model = opener.open(name, Runtime.getRuntime().availableProcessors(), progress)) {
+                progress.accept("replaying with " + name + "; on a CPU this can take minutes");
                 var replay = new VoteReplay(
                         request.reasons().session().client(),
                         request.reasons().reader(),
@@ -89,7 +98,9 @@ public final class LocalVoteReplayer implements VoteReplayer {
                         JudgeModelCommand.loader(),
                         progress);
                 for (Vote vote : List.copyOf(open)) {
-                    results.put(vote, replay.replay(vote.seat(), vote.transcript()));
+                    if (request.model().isPresent() || hasWeightsOf(vote, model)) {
+                        results.put(vote, replay.replay(vote.seat(), vote.transcript()));
+                    }
                     if (vote.seat().model().equals(model.enlistment().name())) {
                         open.remove(vote);
                     }
@@ -98,10 +109,31 @@ public final class LocalVoteReplayer implements VoteReplayer {
                 if (request.model().isPresent()) {
                     throw unusable;
                 }
-                open.forEach(vote -> results.put(vote, notReplayed(name + " cannot be run: " + unusable.getMessage())));
+                if (!unusable.code().equals(DataException.Reason.MODEL_NOT_FOUND.name())) {
+                    String why = name + " cannot be run: " + unusable.getMessage();
+                    open.forEach(vote -> results.putIfAbsent(vote, notReplayed(why)));
+                }
             }
         }
         return results;
+    }
+
+    /** For names from transcripts: a judge must not decide what this machine downloads. */
+    static LocalModel.Opener withoutDownloads(LocalModel.Opener opener) {
+        // The hub's only notes would speak of a dry run.
+        return (name, threads, progress) -> ModelHub.inDryRun(() -> opener.open(name, threads, note -> {}));
+    }
+
+    private static boolean hasWeightsOf(Vote vote, LocalModel model) {
+        return vote.seat().withWeights().weights().equals(model.enlistment().weights());
+    }
+
+    private static String missingModel(List<Vote> votes) {
+        List<String> named = namedModels(votes);
+        return named.isEmpty()
+                ? "no transcript names its model; give the name or folder with --model"
+                : "its model is not on this machine; the judges name " + String.join(" and ", named)
+                        + ". Give --model with a folder, or with a name that you trust, to download it";
     }
 
     private static List<String> namedModels(List<Vote> votes) {

@@ -280,6 +280,52 @@ class JudgeReasonsTest extends AtAShell {
         }
     }
 
+    @Test
+    void aReplayNamesTheFlagForAModelThatIsNotOnTheMachine() {
+        String model = ReplayableModel.of(Hash.digest("weights"), Hash.digest("method"))
+                .name();
+        String court = court("--judge " + model);
+        // The Hub has no names with two hyphens, so not even a faulty replay asks it.
+        Judge naming =
+                new Fixed(model, 1, new JudgeTranscript("Fine.", "no--body/judge", List.of(), "{}", "{}").encode());
+        var judges = new SeatedJudges(this, court, naming, naming, naming);
+        json("judge ask Harmless? --as alice --court " + court);
+
+        assertUnchecked(
+                run("judge show --replay --json " + judges.runUntil(Stage.RULED)),
+                "not on this machine; the judges name no--body/judge. Give --model");
+    }
+
+    @Test
+    @Tag("faults")
+    void votesThatLeftOutAFileDoNotPassAReplay() throws IOException {
+        Path folder = rejectingModel();
+        try (LocalModel model = TinyJudge.open(folder)) {
+            String court = court("--models 2");
+            var judges = new SeatedJudges(this, court, model.judge(), model.judge(), Fixed.reasoned("other", 2, "No."));
+            json("judge ask Delivered? --as alice --court " + court);
+            Path receipt = Files.writeString(temp.resolve("receipt.txt"), "Signed on Monday.");
+            String trial = judges.newestTrial();
+            json("jury evidence --as alice --file", receipt.toString(), trial, "The receipt");
+            shell.network.forget(
+                    Hash.ofHex(json("jury show " + trial).at("/evidence/0/blob").asText()));
+            judges.runUntil(Stage.SEALING);
+            shell.network.pass(40_000);
+            judges.client().forgetClock();
+            judges.runUntil(Stage.RULED);
+            judges.client()
+                    .putBlob(SeatedJudges.key(0), Files.readAllBytes(receipt))
+                    .toCompletableFuture()
+                    .join();
+
+            Shell.Ran ran = run("judge show --replay --json --model", folder.toString(), trial);
+
+            assertThat(ran.json().get("replay").asText())
+                    .isEqualTo("0 confirmed, 0 false, 0 abstained, 1 not replayed, 2 confirmed without files");
+            assertThat(ran.exit()).isEqualTo(1);
+        }
+    }
+
     /** The relative path of such a folder has the form of a Hugging Face name, so no test needs a download. */
     static final class InTarget implements TempDirFactory {
         @Override
