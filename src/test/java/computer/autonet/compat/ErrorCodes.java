@@ -33,9 +33,9 @@ final class ErrorCodes {
     /** Environment variables, and words of file formats, protocols and screens. */
     private static final Pattern NO_CODE = Pattern.compile(
             "(ATEN|AUTONET|CL|DJL|HF|HUGGING|HUGGINGFACE|MKL|OMP|ONEDNN|SAME|SSL|XDG)_.*|.*_PROXY|PYTHON[A-Z]+"
-                    + "|ACCEPTED|ATND|ATNP|AUTOSNAP|BRANCH_LEQ|CAUSAL_LM|CERTIFICATE|COMPATIBLE|DATA|ESLU|GELU|HOME|HOST|IDAT|IEND|IHDR"
+                    + "|ACCEPT|ACCEPTED|ATND|ATNP|AUTOSNAP|BRANCH_LEQ|CAUSAL_LM|CERTIFICATE|COMPATIBLE|DATA|ESLU|GELU|HOME|HOST|IDAT|IEND|IHDR"
                     + "|INPUT|LEAF|LORA|MODEL|MODEL_DIR|NEON|NOTSET|NULL|OTHER|OTHERWISE|PATCH|PATH|PATRICIA|PID_FILE|PKIX|PORT|POST|PROMPT"
-                    + "|USERPROFILE|VALID|WRONG");
+                    + "|REJECT|UNSURE|USERPROFILE|VALID|WRONG");
 
     private static final int CONTEXT_CHARACTERS = 200;
 

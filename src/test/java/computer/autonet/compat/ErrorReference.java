@@ -47,6 +47,7 @@ final class ErrorReference {
             CONFIG_IGNORED: A warning that a node's setting or variable has no effect.
             ENVIRONMENT_INVALID: The Lua program that gives tasks and rewards has an error.
             EXAMPLES_MALFORMED: The bytes are not examples in their canonical form.
+            FLOOR_OVERSTATED: A bounty's floor is higher than its revealed test rows support, so the holder leaves.
             INPUT_MALFORMED: A program sent a model an input that does not fit it.
             JOURNAL_CONFLICT: Two writers appended to the same log.
             JOURNAL_OTHER_NETWORK: The journal belongs to another network.

@@ -56,7 +56,7 @@ import picocli.CommandLine.ParameterException;
         mixinStandardHelpOptions = true,
         description = {
             "Serve as a judge at a court until Ctrl-C. Stakes and enlists if necessary.",
-            "With --compute it recomputes challenged work. Otherwise a language model gives a reason, and then rules.",
+            "With --compute it recomputes challenged work. Otherwise a language model reasons and rules.",
             "Without --endpoint the model runs on this machine, and anybody can replay its votes.",
             "An endpoint must implement OpenAI's chat completions API.",
             "No stake is locked unless the model gives a usable answer to a trial question.",
