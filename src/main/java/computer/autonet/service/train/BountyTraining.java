@@ -53,7 +53,7 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
         var launcher = new ProjectLauncher(session, owner, listener);
         var payments = new OwnerPayments(session, owner.identity());
         Optional<ProcessId> earlier =
-                payments.project(offer.key()).filter(id -> !launcher.holds(id, BountyTraining::endedWithoutModel));
+                payments.project(offer.key()).filter(id -> launcher.continues(id, BountyTraining::endedWithoutModel));
         earlier.ifPresent(
                 id -> listener.line("resuming   the bounty with the same rows and options; nothing is paid twice"));
         ProcessId project = earlier.orElseGet(() -> launch(launcher, payments, BountyPreview.of(offer, law, workflow)));

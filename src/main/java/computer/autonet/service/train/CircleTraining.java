@@ -129,7 +129,7 @@ final class CircleTraining {
 
     private boolean hasUsableProject(ProposalState.Closed closed) {
         return closed.created()
-                .filter(project -> !launcher.holds(project, ProjectLauncher::isAbandoned))
+                .filter(project -> launcher.continues(project, ProjectLauncher::isAbandoned))
                 .isPresent();
     }
 

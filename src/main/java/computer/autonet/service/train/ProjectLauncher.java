@@ -32,6 +32,7 @@ import computer.autonet.support.Interruptibly;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Report;
+import computer.autonet.terminal.ReportNotice;
 import computer.autonet.terminal.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,13 +48,15 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
 
     /** Whether the same order and offer were launched before, and can be continued. */
     boolean isLaunched(TrainingOrder order, TrainingOffer offer) {
-        return !find(order, order.names(offer)).isEmpty();
+        return !find(order, order.names(offer), project -> !holds(project, ProjectLauncher::isAbandoned))
+                .isEmpty();
     }
 
     /** Returns the project of each job. Projects that exist keep their titles. */
     List<ProcessId> launch(TrainingOrder order, TrainingOffer offer, Optional<String> title, boolean waitsForWorkers) {
         List<String> names = order.names(offer);
-        List<ProcessId> projects = new ArrayList<>(find(order, names));
+        List<ProcessId> projects =
+                new ArrayList<>(find(order, names, project -> continues(project, ProjectLauncher::isAbandoned)));
         Optional<String> used = projects.isEmpty()
                 ? title
                 : ProjectName.parse(awaitCreation(projects.get(0)).terms().name())
@@ -146,12 +149,23 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
     }
 
     /** The projects created so far. A single training starts anew if its owner closed it early or its last model was withdrawn. */
-    private List<ProcessId> find(TrainingOrder order, List<String> names) {
+    private List<ProcessId> find(TrainingOrder order, List<String> names, Predicate<ProcessId> isUsable) {
         var payments = new OwnerPayments(session, owner.identity());
         return names.stream()
                 .flatMap(name -> payments.project(name).stream())
-                .filter(project -> order.isSearch() || !holds(project, ProjectLauncher::isAbandoned))
+                .filter(project -> order.isSearch() || isUsable.test(project))
                 .toList();
+    }
+
+    /** Whether a repeated command continues its project. If not, nothing else would tell of that one's reports or ban (REPORT-10). */
+    boolean continues(ProcessId project, Predicate<ProjectState.Founded> hasEnded) {
+        if (!holds(project, hasEnded)) {
+            return true;
+        }
+        ReportNotice.warnings(session, project)
+                .forEach(text -> listener.warning(
+                        "the same command created %s earlier, which it cannot continue: %s", project.brief(), text));
+        return false;
     }
 
     /** Proves a fact about a launched project's current state. */

@@ -106,4 +106,20 @@ class ReportWatchTest extends AtAShell {
         assertThatThrownBy(this::follow).hasMessageContaining("NO_SUCH_MODEL");
         assertThat(lines).last().asString().contains("banned this project in " + trial);
     }
+
+    @Test
+    void report10ARepeatedCommandTellsOfTheBanBeforeItStartsAnew() {
+        var launcher = new ProjectLauncher(session, BOB, lines::add);
+        ProcessId trial = report();
+        assertThat(launcher.continues(project, ProjectLauncher::isAbandoned)).isTrue();
+
+        rule(trial, UPHELD);
+        until("banned", "project", "show", project.toString());
+        assertThat(launcher.continues(project, ProjectLauncher::isAbandoned)).isFalse();
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("warning"))
+                .singleElement()
+                .asString()
+                .contains(project.brief(), "banned this project in " + trial);
+    }
 }
