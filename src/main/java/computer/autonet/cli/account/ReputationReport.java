@@ -22,7 +22,8 @@ public final class ReputationReport {
         if (record.equals(ProviderRecord.NONE)) {
             return;
         }
-        report.with("provider record", record.fees().toString())
+        String fees = record.fees().toString();
+        report.with("provider record", Report.reworded(fees, fees + " ATN in fees withheld from its pay"))
                 .with(
                         "convictions",
                         record.convictions().stream()

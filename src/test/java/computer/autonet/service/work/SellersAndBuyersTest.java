@@ -200,6 +200,9 @@ class SellersAndBuyersTest {
         assertThat(second.offers()).hasSize(2);
         assertThat(buyer.ask(ROW, 1).provider()).isEqualTo(address);
         assertThat(MarketReport.offers(second).json()).containsOnlyOnce("\"record\":\"0.0002\"");
+        Report account = shown(workers.get(veteran));
+        assertThat(account.json()).contains("\"0.0002\"");
+        assertThat(account.text()).contains("0.0002 ATN in fees");
     }
 
     @Test
