@@ -31,7 +31,7 @@ import picocli.CommandLine.ParameterException;
         },
         footer = {
             "Example: autonet judge exam --model HuggingFaceTB/SmolLM3-3B",
-            "         autonet judge exam --endpoint http://127.0.0.1:8080/v1 --model qwen2.5-1.5b --cases ours.csv"
+            "         autonet judge exam --endpoint http://127.0.0.1:8080/v1 --model qwen2.5-1.5b --cases our.csv"
         })
 public final class JudgeExamCommand implements Callable<Integer> {
     /** Cases that a local model computes together, which costs less than one after another. */
