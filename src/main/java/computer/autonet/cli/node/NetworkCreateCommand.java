@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "Example: autonet network create --host ml.example.org",
-            "         autonet network create --host ml.example.org --juror ADDRESS --judges HuggingFaceTB/SmolLM3-3B",
+            "         autonet network create --host example.org --juror ADDRESS --judges HuggingFaceTB/SmolLM3-3B",
             "         autonet network create --out deploy/local/network --nodes a,b,c",
             "         autonet network create --out net --allocate owner:0x...:1000000",
             "To run it on one node: autonet node --config net/a.node.conf --auto"
