@@ -6,6 +6,8 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.genesis.Judiciary;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.CourtTerms;
 import java.time.Duration;
@@ -48,13 +50,26 @@ public final class NetworkCourt {
         return genesis.judgesCourt().equals(Optional.of(id)) ? judges(genesis) : new CourtState.Unfounded();
     }
 
-    /** A slow machine may have several long cases before it. People need as long to appeal as to answer a report. */
+    /** VOTE-15: the longest review with an appeal at the judges' court, without the wait for a beacon; 0 for any other court. */
+    public static long reviewMillis(ProcessId court, Genesis genesis, Law law) {
+        if (!genesis.judgesCourt().equals(Optional.of(court))) {
+            return 0;
+        }
+        CourtTerms terms = judgesTerms(genesis);
+        long judges = terms.evidenceMillis() + terms.sealMillis() + terms.openMillis();
+        return judges + terms.appealMillis() + 2 * law.get(Parameter.REPORT_VOTE_TIME);
+    }
+
     private static CourtState judges(Genesis genesis) {
+        return new CourtEvent.Begun(genesis.treasury(), "judges", judgesTerms(genesis)).begun();
+    }
+
+    /** A slow machine may have several long cases before it. People need as long to appeal as to answer a report. */
+    private static CourtTerms judgesTerms(Genesis genesis) {
         long appeal = ReportTrial.reportMillis(genesis, genesis.law());
         Judiciary named = genesis.judiciary();
-        var terms = new CourtTerms(
+        return new CourtTerms(
                 3, FEE, BOND, 1_000, 2 * VOTE_MILLIS, VOTE_MILLIS, appeal, 1, false, named.jurors(), named.judge());
-        return new CourtEvent.Begun(genesis.treasury(), "judges", terms).begun();
     }
 
     private static CourtState computing(Genesis genesis) {

@@ -17,6 +17,7 @@ import computer.autonet.protocol.charter.Pledge;
 import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.charter.RollRows;
 import computer.autonet.protocol.charter.Voter;
+import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Acts;
 import computer.autonet.protocol.process.Code;
@@ -84,7 +85,7 @@ record DaoHandler(DaoState.Founded state, Context context) implements DaoCommand
                     "lock at least "
                             + deposit.get().asset().describe(deposit.get().least()) + " as " + DaoCommand.Join.PURPOSE);
         }
-        long least = context.timestampMillis() + charter().bindingMillis();
+        long least = boundMillis();
         if (lock.untilMillis() < least) {
             return Decision.refuse(
                     Code.STAKE_TOO_LOW,
@@ -110,6 +111,15 @@ record DaoHandler(DaoState.Founded state, Context context) implements DaoCommand
                         charter().electorate().weight(lock.amount()),
                         new Pledge(lock.lock(), lock.amount(), lock.untilMillis()))));
         return conduct.accepted();
+    }
+
+    /** DAO-03, VOTE-15: until when a proposal submitted now binds members' locks. */
+    private long boundMillis() {
+        long review = charter()
+                .judges()
+                .map(court -> NetworkCourt.reviewMillis(court, context.genesis(), context.law()))
+                .orElse(0L);
+        return context.timestampMillis() + charter().bindingMillis() + review;
     }
 
     /** DAO-04. */
@@ -322,7 +332,7 @@ record DaoHandler(DaoState.Founded state, Context context) implements DaoCommand
                         charter().procedure() instanceof Procedure.Approval ? Tabled.Stage.STANDING : Tabled.Stage.OPEN,
                         Majority.NONE,
                         context.timestampMillis()),
-                context.timestampMillis() + charter().bindingMillis()));
+                boundMillis()));
         conduct.acts()
                 .send(
                         proposal,

@@ -31,6 +31,7 @@ import computer.autonet.protocol.crypto.DerivedKeys;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.genesis.Judiciary;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
@@ -42,7 +43,6 @@ import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.protocol.trial.TrialState.Stage;
 import computer.autonet.terminal.GatewayLogSource;
-import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.testkit.Injection;
 import computer.autonet.testkit.TestSystems;
@@ -68,7 +68,7 @@ abstract class Courtroom {
     static final int PEOPLE = 30;
 
     final ActorSystem system = TestSystems.classic("court");
-    final Genesis genesis = genesis(law());
+    final Genesis genesis = genesis(law(), judiciary());
     final InMemoryNetwork network = new InMemoryNetwork(genesis, Materializer.createMaterializer(system));
     final NetworkClient client = new NetworkClient(new NodeGateway(network, Materializer.createMaterializer(system)));
     ProcessId court = new ProcessId(Kind.ACCOUNT, genesis.networkId());
@@ -79,23 +79,32 @@ abstract class Courtroom {
         return Law.FIRST;
     }
 
+    Judiciary judiciary() {
+        return Judiciary.NONE;
+    }
+
     static Genesis genesis() {
         return genesis(Law.FIRST);
     }
 
     static Genesis genesis(Law law) {
+        return genesis(law, Judiciary.NONE);
+    }
+
+    private static Genesis genesis(Law law, Judiciary judiciary) {
         var allocations = new TreeMap<Identity, Amount>();
         for (int i = 0; i < PEOPLE; i++) {
             allocations.put(key(i).identity(), Amount.ofTokens(1_000));
         }
-        return FirstGenesis.of(
+        return new Genesis(
                 "court",
                 law,
                 1_000_000,
                 allocations,
                 Tables.empty(),
                 key(PEOPLE).identity(),
-                List.of(key(0).identity()));
+                List.of(key(0).identity()),
+                judiciary);
     }
 
     @AfterEach
