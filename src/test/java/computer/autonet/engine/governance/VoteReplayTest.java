@@ -171,6 +171,17 @@ class VoteReplayTest extends Courtroom {
                 .containsExactly(Outcome.ABSTAINED, Outcome.FALSE);
     }
 
+    @Test
+    void trial20WithoutFilesInEvidenceAnotherPromptIsFalseEvenWithoutATranscript() {
+        Runnable judges =
+                bench(honest, altering(own -> new Judgement(own.choice(), Hash.digest("other"), own.transcript())));
+        ProcessId trial = claim(Amount.ZERO);
+        run(trial, judges, Stage.OVER);
+
+        assertThat(replayer(trial).replay(seat(trial, 3), Optional.empty()).differences())
+                .containsExactly(Part.PROMPT);
+    }
+
     /** Another name makes every judge enlist again. Another prompt under the same name makes honest votes look false. */
     @Test
     void trial19ANameKeepsItsPrompt() {
@@ -204,5 +215,8 @@ class VoteReplayTest extends Courtroom {
         receipt();
 
         assertThat(replayed(trial)).allMatch(result -> result.outcome() == Outcome.CONFIRMED_WITHOUT_FILES);
+        assertThat(replayer(trial).replay(seat(trial, 2), Optional.empty()).outcome())
+                .as("only the transcript says which files the judge missed")
+                .isEqualTo(Outcome.NOT_REPLAYED);
     }
 }

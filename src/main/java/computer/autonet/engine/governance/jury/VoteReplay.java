@@ -127,6 +127,14 @@ public final class VoteReplay {
 
     private Result compare(JurySeat seat, boolean fetched, Optional<JudgeTranscript> written, Briefing.Ready ready) {
         Judge.Judgement judgement = judgements.computeIfAbsent(ready.brief(), judge::judge);
+        boolean samePrompt = seat.reasoning().orElseThrow().prompt().equals(judgement.prompt());
+        if (!fetched
+                && !samePrompt
+                && trial.evidence().stream().anyMatch(exhibit -> exhibit.blob().isPresent())) {
+            return unasked(
+                    Outcome.NOT_REPLAYED,
+                    "its prompt differs, and without its transcript it is unknown which files it could not fetch");
+        }
         JudgeTranscript own = JudgeTranscript.parse(judgement.transcript()).orElseThrow();
         List<Part> differences = new ArrayList<>();
         if (seat.choice() != judgement.choice()) {
@@ -138,7 +146,7 @@ public final class VoteReplay {
                         .isEmpty()) {
             differences.add(Part.REASON);
         }
-        if (!seat.reasoning().orElseThrow().prompt().equals(judgement.prompt())
+        if (!samePrompt
                 || written.filter(its -> !its.asked().equals(own.asked())).isPresent()) {
             differences.add(Part.PROMPT);
         }
