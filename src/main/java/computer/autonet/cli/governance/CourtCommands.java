@@ -4,13 +4,17 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.constitution.Citation;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtRules;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.process.Receipt;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
@@ -190,6 +194,20 @@ public final class CourtCommands implements Runnable {
                 .toList();
     }
 
+    /** COURT-14, REPORT-02: whether the guardians hear this court's appeals or reports. */
+    private static boolean guardiansServe(Session session, ProcessId court, CourtTerms terms) {
+        if (!terms.jurors().isEmpty()) {
+            return false;
+        }
+        Genesis genesis = session.await(session.client().genesis());
+        Citation citation = Citation.of(LawCommands.constitutionOf(session.at(Freshness.RECENT)), genesis);
+        return !citation.guardians().isEmpty()
+                && (terms.hasSingleModel()
+                        || (citation.reportCourt().equals(Optional.of(court))
+                                && RulesFeature.PROJECT_REPORTS.isEnacted(
+                                        session.await(session.client().law()))));
+    }
+
     static CourtState.Founded founded(Session session, ProcessId court) {
         return session.created(court, CourtState.Founded.class)
                 .orElseThrow(() -> CliException.users("NO_SUCH_PROCESS", "nobody founded " + court, "see court list"));
@@ -259,7 +277,11 @@ public final class CourtCommands implements Runnable {
                     .with("appeal", Unit.TIME.write(terms.appealMillis()))
                     .with("judges", judges(terms))
                     .with("model", Optional.of(terms.judge()).filter(model -> !model.isEmpty()))
-                    .with("named jurors", jurorRows(terms.jurors()))
+                    .with(
+                            "named jurors",
+                            !output.json() && guardiansServe(session, id, terms)
+                                    ? "the guardians"
+                                    : jurorRows(terms.jurors()))
                     .with("jurors", jurors)
                     .with("trials", trials));
         }

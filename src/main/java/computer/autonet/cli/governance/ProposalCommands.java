@@ -652,7 +652,10 @@ public final class ProposalCommands implements Runnable {
                 session.pause(LOOK_AGAIN_MILLIS);
                 put = read(session, id);
             }
-            output.print(ProposalReport.done(id, (ProposalState.Closed) put));
+            Optional<ProposalTrial> trial = ProposalTrial.isRuledAgainst(put.motion())
+                    ? ProposalTrial.find(session, id, put.motion())
+                    : Optional.empty();
+            output.print(ProposalReport.done(id, (ProposalState.Closed) put, trial));
         }
         return 0;
     }

@@ -45,7 +45,7 @@ final class ProposalReport {
                 .with("text", motion.text())
                 .with("author", motion.author())
                 .with("digest", VoteDigests.of(motion))
-                .with("stage", stage(put))
+                .with("stage", stage(put, trial))
                 .with("project", put instanceof ProposalState.Closed closed ? closed.created() : Optional.empty())
                 .with("review", ProposalTrial.finding(motion, trial))
                 .with("review trial", motion.review().map(ProposalReview::trial));
@@ -85,7 +85,7 @@ final class ProposalReport {
     static List<String> progress(ProposalState.Put put, Optional<ProposalTrial> trial) {
         Motion motion = put.motion();
         Asset asset = DaoCommands.asset(motion.charter());
-        List<String> sentences = new ArrayList<>(List.of("Its current stage: " + stage(put) + "."));
+        List<String> sentences = new ArrayList<>(List.of("Its current stage: " + stage(put, trial) + "."));
         ProposalTrial.finding(motion, trial).ifPresent(finding -> sentences.add("Its review: " + finding + "."));
         count(put)
                 .ifPresent(count -> sentences.add("The votes so far: " + DaoCommands.weight(asset, count.support())
@@ -119,11 +119,12 @@ final class ProposalReport {
     }
 
     /** What a proposal did that has taken effect; otherwise this says why it has not. */
-    static Report done(ProcessId id, ProposalState.Closed closed) {
+    static Report done(ProcessId id, ProposalState.Closed closed, Optional<ProposalTrial> trial) {
         if (closed.ending() != ProposalState.Ending.DONE) {
+            String note = ProposalTrial.note(closed, trial);
             throw CliException.ours(
                     closed.ending().name(),
-                    closed.note().isEmpty() ? "nothing of " + id.brief() + " takes effect" : closed.note(),
+                    note.isEmpty() ? "nothing of " + id.brief() + " takes effect" : note,
                     closed.ending() == ProposalState.Ending.FAILED
                             ? "fix that, then propose it again"
                             : "see with " + Program.called() + " proposal show " + id.brief() + " how members voted");
@@ -138,6 +139,10 @@ final class ProposalReport {
     }
 
     static String stage(ProposalState.Put put) {
+        return stage(put, Optional.empty());
+    }
+
+    private static String stage(ProposalState.Put put, Optional<ProposalTrial> trial) {
         if (put instanceof ProposalState.Discussing discussing) {
             String until = Instant.ofEpochMilli(discussing.untilMillis()).toString();
             if (put.motion().awaitsReview()) {
@@ -155,7 +160,7 @@ final class ProposalReport {
         } else if (put instanceof ProposalState.Adopted adopted) {
             return "adopted, in effect at " + Instant.ofEpochMilli(adopted.effectiveMillis());
         } else if (put instanceof ProposalState.Closed closed) {
-            String note = closed.note().isEmpty() ? "" : ": " + closed.note();
+            String note = closed.note().isEmpty() ? "" : ": " + ProposalTrial.note(closed, trial);
             return closed.ending().name().toLowerCase(Locale.ROOT) + note;
         }
         return "adopted, and its measures are being taken";

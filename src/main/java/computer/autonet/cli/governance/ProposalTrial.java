@@ -7,6 +7,7 @@ import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.court.Docket;
 import computer.autonet.protocol.proposal.Motion;
 import computer.autonet.protocol.proposal.ProposalReview;
+import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
@@ -45,6 +46,17 @@ record ProposalTrial(ProcessId id, TrialState.Opened state, List<JudgeReasons.Vo
                     case UNDECIDED -> "too few judges, or no clear verdict; the decision is left to the members";
                 })
                 .or(() -> trial.filter(found -> motion.awaitsReview()).map(ProposalTrial::interim));
+    }
+
+    /** The note of a closed proposal. Its own names the judges for any ruling against it, even that of jurors on appeal. */
+    static String note(ProposalState.Closed closed, Optional<ProposalTrial> trial) {
+        return isRuledAgainst(closed.motion()) ? finding(closed.motion(), trial).orElseThrow() : closed.note();
+    }
+
+    static boolean isRuledAgainst(Motion motion) {
+        return motion.review()
+                .filter(review -> review.finding() == ProposalReview.Finding.VIOLATES)
+                .isPresent();
     }
 
     private String interim() {

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands show judges' reasons, and {@code judge show --replay} checks them with a tiny model. */
 class JudgeReasonsTest extends AtAShell {
@@ -165,6 +167,50 @@ class JudgeReasonsTest extends AtAShell {
             assertThat(overruled.findValuesAsText("reason")).hasSize(3).containsOnly(TinyJudge.OBJECTION);
             assertThat(overruled.has("appeal")).isFalse();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no, 'on appeal, jurors'", "'', judges"})
+    void aRejectedProposalNamesWhoRejectedIt(String jurorsVote, String who) {
+        String model = ReplayableModel.of(Hash.digest("weights"), Hash.digest("method"))
+                .name();
+        String court = court("--judge " + model);
+        Judge judge = Fixed.reasoned(model, jurorsVote.isEmpty() ? 2 : 1, "A reason.");
+        var judges = new SeatedJudges(this, court, judge, judge, judge);
+        String dao = json("dao create --as alice --name club --charter council --member alice --set judges=" + court)
+                .get("dao")
+                .asText();
+        String proposal = json("proposal create --as alice --title Logo " + dao)
+                .get("proposal")
+                .asText();
+        json("proposal refer --as alice " + proposal);
+        String trial = judges.runUntil(Stage.RULED);
+        json("jury appeal --as alice " + trial);
+        if (!jurorsVote.isEmpty()) {
+            json("jury vote --as bob " + trial, jurorsVote);
+            json("jury reveal --as bob " + trial);
+        }
+        judges.runUntil(Stage.OVER);
+
+        String finding = who + " found that it violates the constitution";
+        assertThat(json("proposal show " + proposal).get("stage").asText()).isEqualTo("rejected: " + finding);
+        assertThat(run("proposal execute " + proposal).err()).contains(finding);
+    }
+
+    @Test
+    void aCourtShowsTheGuardiansWhereTheyServeAsItsJurors() {
+        String single = court("--judge "
+                + ReplayableModel.of(Hash.digest("weights"), Hash.digest("method"))
+                        .name());
+        String other = court("--models 2");
+
+        assertThat(run("court show " + single).out()).containsPattern("named jurors +the guardians");
+        assertThat(json("court show " + single).get("namedJurors").toString()).isEqualTo("[]");
+        assertThat(run("court show " + other).out()).doesNotContain("guardians");
+
+        json("law propose --as alice --title Judges --court " + other);
+        json("law judge --as bob --support yes 1");
+        assertThat(run("court show " + other).out()).containsPattern("named jurors +the guardians");
     }
 
     @Test
