@@ -381,6 +381,9 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
             }
             if (round == 0) {
                 Dispute.award(docket, command.ruling()).ifPresent(payments::add);
+                SingleModelCourt.unearnedFees(
+                                docket, votes, dues, terms(), context.genesis().treasury())
+                        .ifPresent(payments::add);
             }
             sitting.pay(fund.owner(), fund.lock(), payments);
             sitting.release(fund);

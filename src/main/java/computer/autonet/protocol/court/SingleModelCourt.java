@@ -51,6 +51,22 @@ public final class SingleModelCourt {
         return Optional.of(new NamedJury(impartial.isEmpty() ? named : impartial, law.get(Parameter.REPORT_VOTE_TIME)));
     }
 
+    /**
+     * COURT-15: the fees that a panel without a ruling has not earned go to the treasury. A refund would make it free to tie up the
+     * judges' bonds, and paying the judges would reward them for not computing.
+     */
+    static Optional<Payment> unearnedFees(
+            Docket docket, CourtCommand.Settle votes, Dues dues, CourtTerms terms, Identity treasury) {
+        if (docket.appealJury().isEmpty() || votes.panels().isEmpty()) {
+            return Optional.empty();
+        }
+        Panel judges = votes.panels().get(0);
+        int unearned = judges.seats().size() - dues.fees().get(0).size();
+        return unearned > 0 && judges.ruling(docket.rulings().size(), terms.models()) == 0
+                ? Optional.of(new Payment(treasury.address(), terms.fee().share(unearned, 1)))
+                : Optional.empty();
+    }
+
     /** COURT-14: pays the jurors of an appeal, and returns the judges' votes. The funds must not be released yet. */
     static CourtCommand.Settle payJurors(Docket docket, CourtCommand.Settle votes, CourtTransition sitting) {
         if (votes.panels().size() < 2) {

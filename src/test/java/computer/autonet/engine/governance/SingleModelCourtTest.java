@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of a court at which one replayable model rules, and people can overrule it. */
 class SingleModelCourtTest extends Courtroom {
@@ -154,10 +155,11 @@ class SingleModelCourtTest extends Courtroom {
             people overrule it             | 2 2 2  | 1 1 2    | 1 | 0 0 0  | 0
             people agree                   | 2 2 2  | 2 2 2    | 2 | 1 1 1  | 0
             people cannot decide           | 2 2 2  | 1 0 -1   | 2 | 1 1 1  | 0
-            people decide after abstention | 0 0 -1 | 2 2 2    | 2 | 0 0 0  | 0
+            people decide after abstention | 0 0 -1 | 2 2 2    | 2 | 0 0 0  | 3
             abstaining is free             | 1 1 0  | ''       | 1 | 1 1 0  | 0
             so is absence                  | 1 1 -1 | ''       | 1 | 1 1 0  | 0
-            a lone guess earns nothing     | 0 0 1  | ''       | 0 | 0 0 0  | 0
+            a lone guess earns nothing     | 0 0 1  | ''       | 0 | 0 0 0  | 3
+            unless people confirm it       | 0 0 1  | 1 1 1    | 1 | 0 0 1  | 2
             a false vote loses the bond    | 2 2 1  | ''       | 2 | 1 1 -6 | 6
             so does a withheld one         | 1 1 -2 | ''       | 1 | 1 1 -6 | 6
             an appeal saves the honest one | 1 1 2  | 2 2 2    | 2 | 0 0 1  | 0
@@ -170,6 +172,17 @@ class SingleModelCourtTest extends Courtroom {
         assertThat(outcome.ruling()).as(story).isEqualTo(ruling);
         assertThat(outcome.of(JUDGES)).map(Double::intValue).isEqualTo(numbers(gains));
         assertThat(outcome.gains().get(TREASURY)).isEqualTo(treasury);
+    }
+
+    /** A flood makes judges miss cases, so a refund for their absence would make it cheap too. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, ABSENT})
+    void court15ACaseThatTiesUpBondsCostsItsFeesEvenWithoutARuling(int vote) {
+        open(JUDGES, JURORS);
+        Outcome outcome = tried(List.of(vote, vote, vote), List.of());
+
+        assertThat(outcome.of(List.of(ASKER, TREASURY))).containsExactly(-3.0, 3.0);
+        assertThat(outcome.of(JUDGES)).containsOnly(0.0);
     }
 
     @Test
