@@ -2,6 +2,7 @@ package computer.autonet.service.train;
 
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.engine.work.training.BountyPhases;
 import computer.autonet.ml.data.dataset.DataAnalysis;
@@ -34,7 +35,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A bounty as its owner's options and test rows define it, before anything is sent.
@@ -90,7 +94,6 @@ record BountyOffer(
         return settings.find(TrainOption.ROUNDS).orElse(BountyRecipe.ROUNDS);
     }
 
-    /** Not part of the {@link #key}, so that the same command finds its bounty after the rules have changed. */
     private int plannedRounds() {
         return hasFloor && !settings.has(TrainOption.ROUNDS)
                 ? SlicedHoldout.usefulRounds(rows.count())
@@ -126,6 +129,21 @@ record BountyOffer(
 
     /** The {@link ProjectName#key}, by which the same command finds its project. Half of its tag depends on the rows alone. */
     String key() {
+        return key(plannedRounds());
+    }
+
+    /**
+     * The projects that the same command may have created. One from before the rules knew floors has the default rounds of that time.
+     *
+     * @param byKey the owner's latest project with a key
+     */
+    Stream<ProcessId> earlier(Function<String, Optional<ProcessId>> byKey, Predicate<ProcessId> lacksFloor) {
+        return Stream.concat(
+                        byKey.apply(key(rounds(settings))).filter(lacksFloor).stream(), byKey.apply(key()).stream())
+                .distinct();
+    }
+
+    private String key(int rounds) {
         BountyTerms bounty = bounty();
         TrainingPlan plan = recipe.plan();
         Hash all = Commitment.tagged("autonet/train-bounty/1")
@@ -135,7 +153,7 @@ record BountyOffer(
                 .with(Long.toString(plan.seed()))
                 .with(plan.steps())
                 .with(plan.learningRateMicros())
-                .with(rounds(settings))
+                .with(rounds)
                 .with(settings.get(TrainOption.COORDINATORS))
                 .with(Long.toString(settings.find(TrainOption.PHASE_SECONDS).orElse(0L)))
                 .with(bounty.amount().units())

@@ -16,6 +16,7 @@ import computer.autonet.protocol.account.StakeReuse;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.project.BountyStatus;
 import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
@@ -52,8 +53,10 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
         ModelDelivery.LocalInputs inputs = inputs(offer.recipe().initial(), offer.rows(), offer.description());
         var launcher = new ProjectLauncher(session, owner, listener);
         var payments = new OwnerPayments(session, owner.identity());
-        Optional<ProcessId> earlier =
-                payments.project(offer.key()).filter(id -> launcher.continues(id, BountyTraining::endedWithoutModel));
+        Optional<ProcessId> earlier = offer.earlier(
+                        payments::project, id -> launcher.holds(id, BountyTraining::lacksFloor))
+                .filter(id -> launcher.continues(id, BountyTraining::endedWithoutModel))
+                .findFirst();
         earlier.ifPresent(
                 id -> listener.line("resuming   the bounty with the same rows and options; nothing is paid twice"));
         ProcessId project = earlier.orElseGet(() -> launch(launcher, payments, BountyPreview.of(offer, law, workflow)));
@@ -95,6 +98,10 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
 
     private BountyOffer readOffer(Law law) {
         return BountyOffer.read(workflow, settings.get(TrainOption.DATA), settings, law);
+    }
+
+    private static boolean lacksFloor(ProjectState.Founded state) {
+        return BountyStatus.of(state).flatMap(status -> status.terms().floor()).isEmpty();
     }
 
     private static boolean endedWithoutModel(ProjectState.Founded state) {
