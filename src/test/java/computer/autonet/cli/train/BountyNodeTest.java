@@ -305,7 +305,10 @@ class BountyNodeTest {
                         "gained nothing, so the bounty has ended",
                         "trained on the test rows alone",
                         "0 of 1000 ATN paid")
-                .doesNotContain("optimistic");
+                .doesNotContain("optimistic")
+                // Round 1 changed the model. The last round kept it, so its line has no score and no loss.
+                .containsPattern("(?m)^ +1 +[\\d.]+%? +\\d\\.\\d{4} ")
+                .containsPattern("(?m)^ +[2-4] +- +- +\\d");
         assertThat(folder.resolve("model/README.md"))
                 .content()
                 .contains("model of the test rows alone, before the refit")

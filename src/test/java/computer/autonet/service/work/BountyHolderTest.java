@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
+import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.Duties;
+import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.ml.selection.BountyBaseline;
 import computer.autonet.ml.selection.BountyRecipe;
 import computer.autonet.port.training.EncodedExamples;
@@ -22,16 +24,23 @@ import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.protocol.task.BountyTerms;
+import computer.autonet.protocol.task.TaskEvent;
 import computer.autonet.testkit.TinyBounty;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A holder's check of the floor, against honest and overstating owners, on virtual time. */
 class BountyHolderTest {
@@ -149,5 +158,98 @@ class BountyHolderTest {
         offer(highestFloor(1_000_000));
 
         assertThat(firstRound().outcome()).isEqualTo(HolderOutcome.WITHHELD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"too few", "missing", "kept back"})
+    void fit14UnreadableFirstRowsBuyNoUpdateAndTheHolderLeavesWithoutAFine(String fault) {
+        offer(new BountyFloor(BountyFloor.MAX_MICROS, TEST.count()));
+        Amount before = wealth();
+        boolean tooFew = fault.equals("too few");
+        engine.proposer(
+                Town.key(0),
+                town.project,
+                Town.STAKE,
+                (round, attempt, revealed) ->
+                        tooFew && round == 1 ? TinyBounty.rows(3, 1) : SETS.truth(round, attempt, revealed),
+                Duties.OWED);
+        if (tooFew) {
+            town.run(state -> state.stage() instanceof Stage.Paused);
+            Town.get(town.client.submit(Town.key(0), town.project, new ProjectCommand.Resume()));
+        } else {
+            loseFirstRows(fault.equals("missing") ? town.network::forget : town.network::keepBack);
+        }
+        town.run(state ->
+                !departures.isEmpty() || town.event("solver", "Revealed").isPresent());
+        town.network.runDue();
+
+        assertThat(town.event("solver", "Revealed")).as(notes.toString()).isEmpty();
+        assertThat(isMember()).isFalse();
+        // A void attempt also gives it the owner's penalty (PROJ-13).
+        assertThat(wealth()).isGreaterThanOrEqualTo(before);
+        assertThat(departures)
+                .singleElement()
+                .satisfies(cause -> assertThat(cause).hasMessageContainingAll("FLOOR_OVERSTATED", "cannot be checked"));
+    }
+
+    @Test
+    void fit14StallingTheFirstRowsOrWithdrawingTheInitialModelDoesNotPassTheCheck() {
+        offer(highestFloor(TEST.count()));
+        firstRound();
+
+        town.network.forget(town.state().terms().initialModel().hash());
+        assertThatThrownBy(() -> SolverBriefing.checkFloor(town.client, town.project, Optional.empty()))
+                .hasMessageContainingAll("FLOOR_OVERSTATED", "cannot be checked");
+
+        town.network.keepBack(firstRows());
+        var check = FloorCheck.of(town.client, town.state())
+                .orElseThrow()
+                .run(
+                        trainer,
+                        () -> CompletableFuture.completedFuture(RECIPE.initial().parameters()),
+                        Optional.empty(),
+                        1_000);
+        assertThat(town.network.result(check)).hasValueSatisfying(finding -> {
+            assertThat(finding.overstated()).isTrue();
+            assertThat(finding.text()).contains("in time");
+        });
+    }
+
+    /** Applies the fault to the first test rows as soon as they are revealed. */
+    private void loseFirstRows(Consumer<Hash> fault) {
+        var done = new AtomicBoolean();
+        town.listener = (who, role, event) -> {
+            if (event instanceof WorkEvent.TruthRevealed && !done.getAndSet(true)) {
+                fault.accept(firstRows());
+            }
+        };
+    }
+
+    private Hash firstRows() {
+        return town.network.processes().stream()
+                .filter(process -> process.kind() == Kind.TASK)
+                .flatMap(task -> town.network.log(task).stream())
+                .flatMap(entry -> entry.draft().events().stream())
+                .filter(TaskEvent.TruthRevealed.class::isInstance)
+                .map(event ->
+                        ((TaskEvent.TruthRevealed) event).truth().ciphertext().hash())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void fit14ANewHolderStakesNothingIfTheFirstRowsAreGoneButOnlyWarnsOfItsOwnBusyGateway() {
+        offer(highestFloor(TEST.count()));
+        firstRound();
+        Hash rows = firstRows();
+
+        town.network.fullFor(rows::equals);
+        assertThat(SolverBriefing.checkFloor(town.client, town.project, Optional.empty()))
+                .hasValueSatisfying(text -> assertThat(text).startsWith("warning"));
+
+        town.network.fullFor(blob -> false);
+        town.network.forget(rows);
+        assertThatThrownBy(() -> SolverBriefing.checkFloor(town.client, town.project, Optional.empty()))
+                .hasMessageContainingAll("FLOOR_OVERSTATED", "cannot be checked", "nothing was staked");
     }
 }

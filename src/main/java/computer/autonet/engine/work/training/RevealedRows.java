@@ -31,7 +31,8 @@ public final class RevealedRows {
     /** Empty unless the network has rows that fit the model, and enough of them to judge a round. */
     public static CompletionStage<Optional<EncodedExamples>> read(
             NetworkClient network, ModelManifest model, Truth truth, Law law) {
-        int most = (int) law.get(Parameter.TRUTH_EXAMPLES);
+        // The law may have lowered its limit since the rows were revealed.
+        int most = (int) Math.max(law.get(Parameter.TRUTH_EXAMPLES), Law.FIRST.get(Parameter.TRUTH_EXAMPLES));
         return network.getBlob(truth.ciphertext(), model.maxBytes(most) + Sealing.OVERHEAD)
                 .thenApply(stored -> ParticipantContext.open(
                                 stored, truth.salt().toArray(), truth.plaintext())
