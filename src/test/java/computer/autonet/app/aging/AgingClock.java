@@ -1,5 +1,7 @@
 package computer.autonet.app.aging;
 
+import computer.autonet.base.Causes;
+import computer.autonet.client.UnreachableException;
 import computer.autonet.testkit.MachineClock;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -19,6 +21,7 @@ final class AgingClock extends MachineClock {
     /** The tasks that came due during a sleep. */
     private final List<Runnable> overdue = new ArrayList<>();
 
+    private int running;
     private boolean suspended;
     private boolean metered;
     private long cpuNanos;
@@ -41,7 +44,12 @@ final class AgingClock extends MachineClock {
             return;
         }
         cpuNanos -= threadNanos();
-        task.run();
+        running++;
+        try {
+            task.run();
+        } finally {
+            running--;
+        }
         cpuNanos += threadNanos();
     }
 
@@ -54,6 +62,10 @@ final class AgingClock extends MachineClock {
         suspended = false;
         overdue.forEach(task -> schedule(0, task));
         overdue.clear();
+    }
+
+    boolean isBetweenTasks() {
+        return running == 0;
     }
 
     boolean isSuspended() {
@@ -115,11 +127,22 @@ final class AgingClock extends MachineClock {
             }
         }
 
+        /** A real loop goes on after a failure. An exception would also unwind whichever other program is waiting on this thread. */
+        private void attempt() {
+            try {
+                step.run();
+            } catch (RuntimeException e) {
+                if (!(Causes.of(e) instanceof UnreachableException)) {
+                    ledger.audit.violation("a poll failed: " + e);
+                }
+            }
+        }
+
         private void pause(long millis) {
             cancel(task);
             dueMillis = millis() + millis;
             task = schedule(millis, () -> {
-                step.run();
+                attempt();
                 long idleMillis = millis() - Math.max(startMillis, ledger.lastEntryMillis());
                 pause(Math.max(periodMillis, ledger.pauseMillis(idleMillis)));
                 ledger.wakeAtNextEntry(AgingClock.this);

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -44,6 +45,9 @@ final class AgingLedger extends SimulatedLedger<MappedProcess<?, ?, ?>> {
 
     /** Whether workers sleep, and so interrupt the idle time every few hours. */
     boolean nights;
+
+    /** Is told every recorded event. */
+    Consumer<Event> observer = event -> {};
 
     private final ConstitutionGuard guard = new ConstitutionGuard();
     private final Map<ProcessId, Set<Runnable>> watchers = new HashMap<>();
@@ -97,6 +101,7 @@ final class AgingLedger extends SimulatedLedger<MappedProcess<?, ?, ?>> {
                 openProjects.add(created.process());
             }
         }
+        draft.events().forEach(observer);
         lastEntryMillis = nowMillis();
         watchers.getOrDefault(host.id, Set.of()).forEach(Runnable::run);
         sleepers.forEach(AgingClock::wake);

@@ -250,7 +250,7 @@ final class AgingNetwork implements AutoCloseable {
         return project(project);
     }
 
-    /** Runs until a new entry is certified. After a night without a quorum, validators may wait for ten minutes before they propose again. */
+    /** Runs until a new entry is certified. A job needs proofs, and too many validators may be asleep. */
     void awaitCheckpoints() {
         if (ledger.nights) {
             until("a quorum of validators", this::hasQuorum);

@@ -9,6 +9,7 @@ import computer.autonet.protocol.role.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -110,6 +111,11 @@ class AgingNetworkTest {
         var network = new AgingNetwork(1, folder);
         network.launch(1);
         network.finishProjects();
+        // A validator's fine follows its pay, which the next project's first checkpoint orders.
+        network.pass(Duration.ofHours(2));
+        network.launch(1);
+        network.finishProjects();
+        network.settle();
         network.workers.get(0).stop();
         network.launch(1);
         network.finishProjects();

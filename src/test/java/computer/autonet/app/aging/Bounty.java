@@ -76,6 +76,9 @@ final class Bounty {
     private final BountyRecipe recipe;
     private final List<Program> programs = new ArrayList<>();
 
+    /** Whether the last holder falls asleep when round 1 begins, until the bounty is complete. */
+    boolean holderSleeps;
+
     /** Reads new test rows. The first bounty also brings the holders into the network. */
     Bounty(AgingNetwork network) throws IOException {
         this.network = network;
@@ -128,7 +131,7 @@ final class Bounty {
             bytes = CancelledProject.close(network, id);
         }
 
-        ProjectState.Founded end = network.finish(id);
+        ProjectState.Founded end = holderSleeps ? finishWithSleeper(id) : network.finish(id);
         owner.await(owner.client.submit(OWNER, id, new ProjectCommand.Leave(Role.PROPOSER)));
         endings.forEach(Runnable::run);
         for (Program program : programs) {
@@ -138,6 +141,19 @@ final class Bounty {
         assertImproved(id, end);
         assertPaid(id, end, payments);
         return new JobOutcome(cancels ? "cancelled bounties" : "bounties", id, bytes);
+    }
+
+    private ProjectState.Founded finishWithSleeper(ProcessId id) {
+        Identity sleeper = network.holders.get(HOLDERS - 1).key.identity();
+        AgingClock clock = programs.get(programs.size() - 1).clock;
+        network.until("round 1 of " + id, id, state -> state.stage() instanceof Stage.Running);
+        ledger.audit.count("holders asleep in a round");
+        ledger.audit.crashed(sleeper);
+        clock.suspend();
+        ProjectState.Founded end = network.finish(id);
+        clock.resume();
+        ledger.audit.recovered(sleeper);
+        return end;
     }
 
     /** Only creates it, so that it waits for holders with its whole budget. */
@@ -202,7 +218,7 @@ final class Bounty {
     /** BOUNTY-05, BOUNTY-06. A holder may earn nothing, if its update adds nothing to the other's. */
     private void assertPaid(ProcessId id, ProjectState.Founded end, JobPayments payments) {
         BountyStatus status = BountyStatus.of(end).orElseThrow();
-        assertThat(network.holders)
+        assertThat(network.holders.subList(0, holderSleeps ? HOLDERS - 1 : HOLDERS))
                 .allSatisfy(holder -> assertThat(status.roundsWorkedBy(holder.key.identity()))
                         .as("rounds of %s in %s", holder.name, id)
                         .isEqualTo(end.models().size()));

@@ -3,12 +3,15 @@ package computer.autonet.app.aging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.app.aging.CancelledProject.Phase;
+import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.RefusedException;
 import computer.autonet.port.market.MarketFunction;
+import computer.autonet.protocol.market.MarketEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +23,9 @@ import java.util.stream.Collectors;
  * it. A worker may be down during a job, but no new incident strikes one.
  */
 final class OtherJobs {
+    /** Whether a holder falls asleep in every other full bounty, and a provider in every batch job. */
+    private static final boolean NAPS = Boolean.getBoolean("autonet.soak.naps");
+
     private interface Job {
         JobOutcome run() throws IOException;
     }
@@ -34,17 +40,17 @@ final class OtherJobs {
     OtherJobs(AgingNetwork network, GrowthReport growth) {
         this.network = network;
         this.growth = growth;
-        Job batch = () -> new BatchInference(network).run(model.orElseThrow());
+        Job batch = this::batch;
         // A short run has only the first few, so these differ most.
         cycle = List.of(
-                this::bounty,
+                () -> bounty(false),
                 batch,
                 cancellation(Phase.JOINING),
                 cancellation(Phase.TRAINING),
                 () -> new Bounty(network).run(true),
                 () -> new UpheldReport(network).run(),
                 cancellation(Phase.FUNDED),
-                this::bounty,
+                () -> bounty(NAPS),
                 batch,
                 cancellation(Phase.DRAWING),
                 cancellation(Phase.VOTING),
@@ -56,8 +62,35 @@ final class OtherJobs {
         return () -> new CancelledProject(network).run(phase);
     }
 
-    private JobOutcome bounty() throws IOException {
+    private JobOutcome batch() throws IOException {
+        if (NAPS) {
+            napOnRequest();
+        }
+        JobOutcome outcome = new BatchInference(network).run(model.orElseThrow());
+        network.ledger.observer = event -> {};
+        return outcome;
+    }
+
+    /** One provider falls asleep when it is sent its second piece, and so has pay that a fine can take. */
+    private void napOnRequest() {
+        Set<Hash> asked = new HashSet<>();
+        network.ledger.observer = event -> {
+            if (event instanceof MarketEvent.Asked request
+                    && !asked.add(request.state().provider())) {
+                for (WorkerMachine worker : network.workers) {
+                    if (worker.key.identity().address().equals(request.state().provider())
+                            && network.sleep.nap(worker)) {
+                        network.ledger.audit.count("providers asleep on a piece");
+                        network.ledger.observer = later -> {};
+                    }
+                }
+            }
+        };
+    }
+
+    private JobOutcome bounty(boolean holderSleeps) throws IOException {
         var bounty = new Bounty(network);
+        bounty.holderSleeps = holderSleeps;
         JobOutcome outcome = bounty.run(false);
         model = Optional.of(bounty.result(outcome.process()));
         return outcome;

@@ -50,11 +50,17 @@ final class SleepSchedule {
         Optional.ofNullable(bedtimes.remove(gone)).ifPresent(bedtime -> bedtimes.put(newcomer, bedtime));
     }
 
-    /** The worker falls asleep now, for a whole night. */
-    void nap(WorkerMachine worker) {
-        naps.put(worker, network.ledger.nowMillis() + NIGHT);
-        nextMillis = 0;
-        turn();
+    /** A worker with a bedtime falls asleep now, for a whole night. Returns false if it cannot at this moment. */
+    boolean nap(WorkerMachine worker) {
+        boolean can = bedtimes.containsKey(worker)
+                && worker.isAwake()
+                && worker.program().clock.isBetweenTasks();
+        if (can) {
+            naps.put(worker, network.ledger.nowMillis() + NIGHT);
+            nextMillis = 0;
+            worker.sleep();
+        }
+        return can;
     }
 
     /** While this is set, workers wake up but do not fall asleep. */

@@ -2,7 +2,6 @@ package computer.autonet.app.aging;
 
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.UnreachableException;
 import computer.autonet.engine.governance.CertifiedPast;
 import computer.autonet.engine.governance.CertifiedPastSteps;
 import computer.autonet.engine.governance.Certifier;
@@ -23,7 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /** One run of {@code worker --auto}: the same parts and polling periods, on virtual time. */
 final class WorkerProgram {
@@ -76,15 +74,8 @@ final class WorkerProgram {
 
     private void pollUntilLeaving(Runnable step) {
         clock.poll(Duration.ofSeconds(2), () -> {
-            try {
-                if (!leaving) {
-                    step.run();
-                }
-            } catch (CompletionException e) {
-                // The real loop also goes on while the node restarts.
-                if (!(e.getCause() instanceof UnreachableException)) {
-                    throw e;
-                }
+            if (!leaving) {
+                step.run();
             }
         });
     }
