@@ -17,6 +17,7 @@ import computer.autonet.port.training.ProjectName;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
@@ -132,6 +133,10 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
     }
 
     private Receipt create(ProjectTerms terms, Amount funds) {
+        Amount price = NetworkFee.creationPrice(session.await(session.client().law()));
+        if (!price.isZero()) {
+            listener.note("this network charges %s ATN for creating a project, besides its budget", price.brief());
+        }
         listener.status("creating and funding the project");
         var founding = new ProjectCommand.Found(owner.identity(), terms);
         return session.live().accept(Risk.RECEIPT).submit(owner, new AccountCommand.Create(founding, funds, Asset.ATN));
