@@ -11,6 +11,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.DoubleFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -32,7 +33,12 @@ public record IntervalCalibration(int rows, List<SpreadRule> spread, List<Margin
     /** How far an interval reaches from the prediction where the spread is 1, in the label's unit. */
     public record Margins(double below, double above) {}
 
-    static IntervalCalibration fit(EncodedExamples heldOut, Function<EncodedExamples, float[][]> model) {
+    /**
+     * @param refitted whether the intervals are for a later model that has also learned these rows. It may have lost any part of this
+     *     model's mean error, so the margins cover the errors both with and without it.
+     */
+    static IntervalCalibration fit(
+            EncodedExamples heldOut, Function<EncodedExamples, float[][]> model, boolean refitted) {
         var target = (ExampleSchema.Regression) heldOut.schema().target();
         float[] predicted = predictions(heldOut, model);
         double[] errors = new double[predicted.length];
@@ -42,17 +48,23 @@ public record IntervalCalibration(int rows, List<SpreadRule> spread, List<Margin
         }
         List<SpreadRule> rules =
                 errors.length < MIN_ROWS_TO_HALVE ? List.of() : fitEvenRows(heldOut, predicted, errors);
-        double[] scores = IntStream.range(0, errors.length)
+        DoubleFunction<double[]> scoresWithout = bias -> IntStream.range(0, errors.length)
                 .filter(row -> rules.isEmpty() || row % 2 == 1)
-                .mapToDouble(row -> errors[row] / SpreadRule.spread(rules, heldOut, row, predicted[row]))
+                .mapToDouble(row -> (errors[row] - bias) / SpreadRule.spread(rules, heldOut, row, predicted[row]))
                 .sorted()
                 .toArray();
+        double[] scores = scoresWithout.apply(0);
+        // Unlike sum(), a plain reduction gives the same bits on every JDK.
+        double[] centered =
+                refitted ? scoresWithout.apply(Arrays.stream(errors).reduce(0, Double::sum) / errors.length) : scores;
         // A new score is below the k-th lowest of n with probability k / (n + 1), and each side may miss half of the
         // rest.
         List<Margins> levels = IntStream.rangeClosed(MIN_PERCENT, MAX_PERCENT)
                 .map(percent -> (scores.length + 1) * (100 - percent) / 200)
                 .takeWhile(k -> k > 0)
-                .mapToObj(k -> new Margins(margin(-scores[k - 1]), margin(scores[scores.length - k])))
+                .mapToObj(k -> new Margins(
+                        margin(-Math.min(scores[k - 1], centered[k - 1])),
+                        margin(Math.max(scores[scores.length - k], centered[scores.length - k]))))
                 .toList();
         return new IntervalCalibration(scores.length, rules, levels);
     }

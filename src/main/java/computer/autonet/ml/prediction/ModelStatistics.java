@@ -39,14 +39,16 @@ public record ModelStatistics(
      *
      * @param training empty if this machine has only the validation rows, which then give the covers
      * @param heldOut a regression's predictions, by a model that has not learned the validation rows
+     * @param refitted whether {@code model} has learned them
      */
     public static Optional<byte[]> measure(
             SavedModel model,
             List<EncodedExamples> training,
             List<EncodedExamples> validation,
-            Function<EncodedExamples, float[][]> heldOut) {
+            Function<EncodedExamples, float[][]> heldOut,
+            boolean refitted) {
         var intervals = model.manifest().schema().target() instanceof ExampleSchema.Regression && !validation.isEmpty()
-                ? IntervalCalibration.fit(validation.get(0), heldOut)
+                ? IntervalCalibration.fit(validation.get(0), heldOut, refitted)
                 : IntervalCalibration.NONE;
         SortedMap<String, ColumnRange> ranges = Preprocessing.from(model.preprocessing())
                 .input()

@@ -215,7 +215,7 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
                 verifyFlags,
                 inputs.isEmbedded(),
                 inputs.refit().isPresent());
-        save(result, inputs, StatisticsFiles.of(trainer, model, saved, inputs));
+        save(result, inputs, StatisticsFiles.of(trainer, model, saved, inputs, result.refitted()));
         return result;
     }
 
@@ -227,7 +227,7 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
         LocalInputs unseen = own.isRefitted()
                 ? own.inputs()
                 : own.inputs().validatedOn(own.inputs().test());
-        save(result, own.inputs(), StatisticsFiles.of(trainer, own.scored(), own.saved(), unseen));
+        save(result, own.inputs(), StatisticsFiles.of(trainer, own.scored(), own.saved(), unseen, own.isRefitted()));
         return result;
     }
 

@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import computer.autonet.base.Hash;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
@@ -220,15 +221,23 @@ final class Retraining {
         if (figures.containsKey(score) && !record.figures().containsKey(score)) {
             throw new ModelMismatch("the record lacks the figure " + score);
         }
-        List<RecordedFolder.Reworded> reworded = folder.requireFilesOf(
-                saved,
-                card.build(
-                        inputs.data(), scores, refitted, StatisticsFiles.of(trainer, outcome.model(), saved, inputs)));
+        Map<String, byte[]> statistics = StatisticsFiles.of(trainer, outcome.model(), saved, inputs, refitted);
+        if (refitted && !isRecorded(statistics)) {
+            // PROV-04: release 0.5 saved the intervals of the model before the refit.
+            statistics = StatisticsFiles.of(trainer, outcome.model(), saved, inputs, false);
+        }
+        List<RecordedFolder.Reworded> reworded =
+                folder.requireFilesOf(saved, card.build(inputs.data(), scores, refitted, statistics));
         if (!reworded.isEmpty()) {
             measured.add(scores.headline(saved.manifest().schema().metric()));
             scores.evaluation().ifPresent(known -> known.warnings().forEach(each -> measured.add(each.warning())));
         }
         return reportReworded(reworded);
+    }
+
+    private boolean isRecorded(Map<String, byte[]> files) {
+        return files.entrySet().stream()
+                .allMatch(file -> folder.statement().lists(file.getKey(), Hash.digest(file.getValue())));
     }
 
     /** Warns, because a forger's text cannot be told from another release's. Returns the files' names. */

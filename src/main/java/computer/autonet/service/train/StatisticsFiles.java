@@ -17,9 +17,14 @@ final class StatisticsFiles {
      *
      * @param validated the project's model, which has not learned the validation rows
      * @param saved the same model, or the refitted one
+     * @param refitted whether the intervals allow for a refit
      */
     static Map<String, byte[]> of(
-            Trainer trainer, SavedModel validated, SavedModel saved, ModelDelivery.LocalInputs inputs) {
+            Trainer trainer,
+            SavedModel validated,
+            SavedModel saved,
+            ModelDelivery.LocalInputs inputs,
+            boolean refitted) {
         if (!saved.manifest().schema().hasLabels()) {
             return Map.of();
         }
@@ -32,7 +37,8 @@ final class StatisticsFiles {
                         training,
                         inputs.validation(),
                         part -> Interruptibly.join(predictor.predict(
-                                validated.manifest(), validated.parameters().toArray(), part)))
+                                validated.manifest(), validated.parameters().toArray(), part)),
+                        refitted)
                 .map(content -> Map.of(ModelStatistics.FILE, content))
                 .orElse(Map.of());
     }

@@ -32,7 +32,7 @@ class IntervalCalibrationTest {
     }
 
     private static IntervalCalibration fit(EncodedExamples rows) {
-        return IntervalCalibration.fit(rows, part -> new float[part.count()][1]);
+        return IntervalCalibration.fit(rows, part -> new float[part.count()][1], false);
     }
 
     private static double coverage(IntervalCalibration calibration, EncodedExamples rows, IntPredicate which) {
@@ -72,6 +72,23 @@ class IntervalCalibrationTest {
         IntervalCalibration calibration = fit(rows(2_000, 1));
         assertThat(calibration.rows()).isEqualTo(2_000);
         assertThat(calibration.margins(90, SCHEMA).above()).isCloseTo(1.645, within(0.15));
+    }
+
+    @Test
+    void aRefitIsCoveredWhetherItKeepsOrLosesTheEarlierBias() {
+        EncodedExamples test = rows(4_000, 1);
+        for (float bias : new float[] {-10, 0, 10}) {
+            IntervalCalibration calibration = IntervalCalibration.fit(
+                    rows(2_000, 1),
+                    part -> IntStream.range(0, part.count())
+                            .mapToObj(row -> new float[] {bias})
+                            .toArray(float[][]::new),
+                    true);
+            IntervalCalibration.Margins margins = calibration.margins(90, SCHEMA);
+            assertThat(coverage(calibration, test, row -> true)).isBetween(0.88, bias == 0 ? 0.92 : 0.97);
+            assertThat(margins.below()).isCloseTo(1.645 + Math.max(0, bias), within(0.25));
+            assertThat(margins.above()).isCloseTo(1.645 + Math.max(0, -bias), within(0.25));
+        }
     }
 
     @Test

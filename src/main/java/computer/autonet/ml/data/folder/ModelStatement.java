@@ -41,7 +41,7 @@ public record ModelStatement(
     private static final String TYPE = "https://in-toto.io/Statement/v1";
     private static final String SHA256 = "[0-9a-f]{64}";
 
-    boolean lists(String name, Hash digest) {
+    public boolean lists(String name, Hash digest) {
         return Objects.equals(subjects.get(name), digest);
     }
 
