@@ -8,6 +8,7 @@ import computer.autonet.support.UserError;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -16,6 +17,9 @@ import java.util.stream.IntStream;
  * @param label one of two classes; empty for the second class, or for every tag
  */
 public record DecisionThreshold(Optional<String> label, double probability) {
+    /** Second classes that everybody takes for the positive one. */
+    private static final Pattern POSITIVE = Pattern.compile("1|true|yes", Pattern.CASE_INSENSITIVE);
+
     public DecisionThreshold {
         if (!(probability >= 0 && probability <= 1)) {
             throw new UserError(
@@ -42,6 +46,18 @@ public record DecisionThreshold(Optional<String> label, double probability) {
         }
         int positive = label.map(name -> indexOf(name, names)).orElse(1);
         return output -> List.of(names.get(output[positive] >= (float) probability ? positive : 1 - positive));
+    }
+
+    /** Says which class a threshold without a class applies to, unless that is obvious. The threshold must suit the model. */
+    Optional<String> note(Preprocessing model) {
+        List<String> names = model.outputNames();
+        if (label.isPresent()
+                || model.task() == LearningTask.TAGS
+                || POSITIVE.matcher(names.get(1)).matches()) {
+            return Optional.empty();
+        }
+        return Optional.of("note: the threshold applies to " + Cells.quote(names.get(1))
+                + ", the second class; to apply it to " + Cells.quote(names.get(0)) + ", give --threshold CLASS=P");
     }
 
     private static int indexOf(String name, List<String> names) {

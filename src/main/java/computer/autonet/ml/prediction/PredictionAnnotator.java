@@ -39,9 +39,11 @@ public final class PredictionAnnotator {
         private final Optional<IntervalCalibration.Margins> margins;
         private final Optional<TreeExplainer> explainer;
         private final RangeCheck ranges;
+        private final Optional<String> note;
 
         private Pass(DetailRequest request) {
             decision = request.threshold().map(threshold -> threshold.rule(preprocessing));
+            note = request.threshold().flatMap(threshold -> threshold.note(preprocessing));
             margins = request.interval()
                     .map(percent ->
                             calibration().margins(percent, model.manifest().schema()));
@@ -65,6 +67,11 @@ public final class PredictionAnnotator {
             } else {
                 IntStream.range(0, outputs.length).forEach(row -> complete.accept(List.of(), row));
             }
+        }
+
+        /** A line about how the request was understood. */
+        public Optional<String> note() {
+            return note;
         }
 
         /** A line about the rows so far that lie far outside the training data. */

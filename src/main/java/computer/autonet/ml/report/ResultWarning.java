@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** A reason to distrust a model, with a stable code, and a message that gives the finding and the remedy. */
 public record ResultWarning(Finding code, String message) {
@@ -17,6 +18,9 @@ public record ResultWarning(Finding code, String message) {
 
     /** With fewer examples, even a useful model's interval often includes the baseline. */
     private static final int FEW_EXAMPLES = 50;
+
+    /** A name that needs no quotes in any shell. */
+    private static final Pattern SHELL_WORD = Pattern.compile("\\w[\\w.-]{0,59}");
 
     private static final String WEAK_INPUTS =
             "the inputs may say little about the label, so check the label, or add better inputs or more examples";
@@ -90,8 +94,18 @@ public record ResultWarning(Finding code, String message) {
                 score.low() - baseline,
                 classes.ranksAboveChance()
                         ? "its AUC is above chance, so choose your own threshold with predict "
-                                + (evaluation.version() == RecordVersion.V1 ? "--probabilities" : "--threshold")
+                                + (evaluation.version() == RecordVersion.V1
+                                        ? "--probabilities"
+                                        : thresholdFlag(evaluation, classes))
                         : diagnosis(evaluation));
+    }
+
+    /** Names the rarer of two classes, whose thresholds the report lists. */
+    private static String thresholdFlag(ModelEvaluation evaluation, ClassificationMetrics classes) {
+        String rarer = evaluation.label(1 - classes.majority().label());
+        return SHELL_WORD.matcher(rarer).matches()
+                ? "--threshold " + rarer + "=P"
+                : "--threshold CLASS=P, where CLASS is " + ReportText.quoted(rarer);
     }
 
     /** @param leastLead the lead over the baseline at the worse end of the interval */

@@ -53,6 +53,7 @@ public final class SharedModel implements AutoCloseable {
             Consumer<Predictor.Result> results) {
         Predictor predictor = predictor(engine);
         PredictionAnnotator.Pass pass = annotator.start(request);
+        pass.note().ifPresent(progress);
         Function<Float, Number> values = predictor.values();
         predictor.read(input, progress, batch -> {
             float[][] outputs = predictor.outputs().apply(batch.inputs());

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.api.Model;
+import computer.autonet.api.PredictOptions;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.prediction.ModelStatistics;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -113,6 +116,24 @@ class PredictionDetailsTest {
                 "--threshold=30", "--threshold=NaN", "--threshold=0,3", "--threshold=other=0.3", "--interval=90")) {
             assertThatThrownBy(() -> predict(model, data(), flag)).hasMessageContaining("OPTIONS_INVALID");
         }
+    }
+
+    private List<String> notes(Path folder, PredictOptions options) {
+        List<String> lines = new ArrayList<>();
+        try (Model model = Model.load(folder)) {
+            model.predict(data(), options, event -> lines.add(event.toString()), row -> {});
+        }
+        return lines;
+    }
+
+    @Test
+    void theAdviceNamesTheRareClassAndABareThresholdSaysThatItMeansTheOther() throws IOException {
+        Path model = train(x -> x > 9.5 ? "fraud" : "legit");
+        assertThat(model.resolve("README.md")).content().contains("predict --threshold fraud=P");
+        assertThat(notes(model, PredictOptions.defaults().threshold(0.2)))
+                .anyMatch(line -> line.contains("applies to 'legit'") && line.contains("'fraud'"));
+        assertThat(notes(model, PredictOptions.defaults().threshold("fraud", 0.2)))
+                .noneMatch(line -> line.contains("applies to"));
     }
 
     @Test
