@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,13 +35,15 @@ class ColumnsOnnxRuntimeTest {
     Path folder;
 
     private void assertAgreement(Path data, Path rows, String flags) throws Exception {
+        assertAgreement(Path.of("src/test/python/columns_onnx.py"), data, rows, flags);
+    }
+
+    private void assertAgreement(Path script, Path data, Path rows, String flags) throws Exception {
         PythonPeer.interpreter();
         new TrainRuns(folder)
                 .train("model", data, "--rounds=1", "--solvers=1", "--steps=40", List.of(flags.split(" ", -1)));
         JsonNode outputs = JsonMappers.JSON.readTree(PythonPeer.run(
-                Path.of("src/test/python/columns_onnx.py"),
-                folder.resolve("model/" + ColumnsOnnx.FILE).toString(),
-                rows.toString()));
+                script, folder.resolve("model/" + ColumnsOnnx.FILE).toString(), rows.toString()));
         assertThat(outputs.get(0).valueStream().distinct().count()).isGreaterThan(20);
         try (Model model = Model.load(folder.resolve("model"))) {
             List<Prediction> predictions = model.predict(rows);
@@ -78,6 +81,31 @@ class ColumnsOnnxRuntimeTest {
     @ValueSource(strings = {"trees", "mlp"})
     void adultAsItIsPublished(String family) throws Exception {
         assertAgreement(adult("data"), adult("test"), "--label=income --model=" + family);
+    }
+
+    @Test
+    void theManualsExampleKeepsCategoriesThatPandasWouldConvert() throws Exception {
+        String example = Files.readString(Path.of("docs/export.md"))
+                .split("```(python)?", -1)[1]
+                .replace("\"model/model-columns.onnx\"", "sys.argv[1]")
+                .replace("\"examples/penguins.csv\"", "sys.argv[2]");
+        Path script = Files.writeString(
+                folder.resolve("example.py"),
+                "import json, sys" + example + "print(json.dumps([probabilities.tolist(), label.tolist()]))");
+        var random = new SplittableRandom(1);
+        var table = new StringBuilder("Wall Veneer,region,code,area,y\n");
+        for (int row = 0; row < 400; row++) {
+            int[] picks = random.ints(4, 0, 3).toArray();
+            table.append(String.join(
+                    ",",
+                    List.of("None", "Brick", "").get(picks[0]),
+                    List.of("NA", "EMEA", "APAC").get(picks[1]),
+                    List.of("007", "1.10", "12").get(picks[2]),
+                    row % 11 == 0 ? "?" : " " + (picks[3] + random.nextDouble()),
+                    picks[0] + picks[1] + picks[2] + picks[3] > 4 ? "high\n" : "low\n"));
+        }
+        Path data = Files.writeString(folder.resolve("houses.csv"), table);
+        assertAgreement(script, data, data, "--label=y --model=trees --categorical=code");
     }
 
     private Path adult(String part) throws IOException {
