@@ -2,6 +2,8 @@ package computer.autonet.service.train;
 
 import computer.autonet.base.Amount;
 import computer.autonet.engine.work.training.TaskScreening;
+import computer.autonet.ml.model.llama.grpo.GrpoFamily;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.TaskProposers;
 import computer.autonet.support.UserError;
@@ -22,6 +24,8 @@ final class TrainingEstimate {
     private static final long GATEWAY_BYTES_PER_MILLI = 125_000;
     /** A smaller predicted speed-up is within the error of the assumptions. */
     private static final double MIN_GAIN = 1.2;
+    /** A fine-tuning that takes less on one machine counts as one of minutes. */
+    private static final long SHORT_FINE_TUNING_MILLIS = 3_600_000;
 
     private final TrainingQuote quote;
     private final TrainingJob job;
@@ -131,8 +135,22 @@ final class TrainingEstimate {
         return (double) oneSolverMillis().orElseGet(this::localMillis) / networkMillis();
     }
 
+    /** One training of a pretrained model on given examples. With rewards, more solvers also share the sampling. */
+    private boolean isShortFineTuning() {
+        ModelManifest model = job.initial().manifest();
+        return schedule.trials() == 1
+                && !model.frozen().isEmpty()
+                && !model.family().equals(GrpoFamily.NAME)
+                && localMillis() < SHORT_FINE_TUNING_MILLIS;
+    }
+
+    /** The same command is no fair baseline for a short fine-tuning, since one solver learns nearly as much from fewer examples. */
+    private boolean networkGains() {
+        return speedup() >= MIN_GAIN && (oneSolverMillis().isPresent() || !isShortFineTuning());
+    }
+
     String advice() {
-        if (speedup() >= MIN_GAIN) {
+        if (networkGains()) {
             return String.format(
                     Locale.ROOT,
                     "the network should be about %.1f times as fast as %s on this machine",
@@ -140,6 +158,9 @@ final class TrainingEstimate {
                     oneSolverMillis().isPresent()
                             ? "one solver that reaches the same loss with the same --batch"
                             : "the same command");
+        }
+        if (isShortFineTuning()) {
+            return "more machines hardly speed up a fine-tuning of minutes, because they only enlarge its batch; train it on this machine";
         }
         long computing = round.trainingMillis() * schedule.rounds();
         if (computing < setupMillis() + schedule.rounds() * round.expectedMillis(0)) {
@@ -180,6 +201,10 @@ final class TrainingEstimate {
         quote.reportSpeed(listener);
         listener.line("upload     %,d bytes to a network", uploadBytes);
         listener.line("advice     %s", advice());
+        if (!networkGains()) {
+            listener.line(
+                    "           a network is for checked work, others' data (--bounty), searches (--search), and labels or features bought as a batch job (infer)");
+        }
         refusal.map(UserError::getMessage)
                 .ifPresent(why -> listener.warning("the network would refuse this job: %s", why));
         listener.endStatus();
@@ -196,7 +221,7 @@ final class TrainingEstimate {
                 .with("solver stake", quote.solverStake())
                 .with("speed", quote.ownSpeed())
                 .with("upload bytes", uploadBytes)
-                .with("network gains", speedup() >= MIN_GAIN)
+                .with("network gains", networkGains())
                 .with("advice", advice())
                 .with("refusal", refusal.map(UserError::getMessage));
     }

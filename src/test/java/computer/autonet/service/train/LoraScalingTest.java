@@ -144,6 +144,19 @@ class LoraScalingTest {
     }
 
     @Test
+    void theEstimateAdvisesAgainstANetworkForAFineTuningOfMinutesButNotForASearchOrOneOfHours() {
+        TrainingEstimate minutes = estimate(text, "--solvers=8 --rounds=3 --steps=50");
+
+        assertThat(minutes.networkMillis()).isLessThan(minutes.localMillis() / 2);
+        assertThat(minutes.advice()).contains("hardly speed up", "train it on this machine");
+        assertThat(estimate(text, "--solvers=8 --rounds=3 --steps=50 --search=2")
+                        .advice())
+                .contains("times as fast");
+        assertThat(estimate(text, "--solvers=8 --rounds=3 --steps=500").advice())
+                .contains("times as fast");
+    }
+
+    @Test
     void theEstimateAssumesNoGainInStepsForRewards() throws IOException {
         Path questions = Files.writeString(
                 folder.resolve("questions.csv"),
