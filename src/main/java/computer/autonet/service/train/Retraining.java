@@ -97,7 +97,7 @@ final class Retraining {
                         Preprocessing.from(folder.model().preprocessing()).toBytes());
             }
             case SECOND -> current.previous();
-            case THIRD, FOURTH -> current;
+            default -> current;
         };
     }
 
