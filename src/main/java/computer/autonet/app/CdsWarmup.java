@@ -131,6 +131,7 @@ final class CdsWarmup {
         answer(service, "GetNetwork", network.description());
         answer(service, "GetBlob", network.batchBlob());
         answer(service, "GetAccount", Empty.getDefaultInstance());
+        answer(service, "GetProcess", Empty.getDefaultInstance());
         answer(
                 service,
                 "GetCertifiedState",

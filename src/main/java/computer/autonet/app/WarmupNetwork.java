@@ -40,7 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A made-up network with one account and one checkpoint, so that {@link CdsWarmup} reaches the classes that check proofs. */
+/** A made-up network with one identity and one checkpoint, so that {@link CdsWarmup} reaches the classes that check proofs. */
 final class WarmupNetwork {
     private final Secp256k1Key key =
             Secp256k1Key.ofSeed(Hash.digest("rehearsal").toArray());
@@ -55,6 +55,7 @@ final class WarmupNetwork {
             List.of(owner));
     private final ProcessState<?> committee = begun(ProcessId.committee(genesis.networkId()));
     private final ProcessState<?> account = begun(ProcessId.owned(Kind.ACCOUNT, genesis.networkId(), owner.address()));
+    private final ProcessState<?> solver = begun(ProcessId.owned(Kind.SOLVER, genesis.networkId(), owner.address()));
     private final Batch batch;
     private final SignedCertificate signed;
 
@@ -67,7 +68,12 @@ final class WarmupNetwork {
                 validators.beacon(),
                 genesis.law(),
                 new TreeMap<>(Map.of(
-                        committee.id(), CertifiedLogs.headOf(committee), account.id(), CertifiedLogs.headOf(account))));
+                        committee.id(),
+                        CertifiedLogs.headOf(committee),
+                        account.id(),
+                        CertifiedLogs.headOf(account),
+                        solver.id(),
+                        CertifiedLogs.headOf(solver))));
         Certificate certificate = CertifiedHeads.next(
                 CertifiedHeads.NONE, batch, Certificate.NO_PARENT, BlobId.of(BatchCodec.encode(batch)));
         signed = new SignedCertificate(
@@ -136,7 +142,7 @@ final class WarmupNetwork {
 
     GetCertifiedStateResponse prove(ProofQuery query) {
         CertifiedHeads heads = CertifiedHeads.NONE.with(batch);
-        var answer = CertifiedAnswers.write(query, heads, id -> account)
+        var answer = CertifiedAnswers.write(query, heads, id -> id.equals(solver.id()) ? solver : account)
                 .setNumber(batch.number())
                 .setCheckpoint(CheckpointProof.encode(signed, committee, heads));
         return GetCertifiedStateResponse.newBuilder()

@@ -110,6 +110,10 @@ class CommittedLogsTest {
         assertThat(missing)
                 .isEqualTo(Set.of(
                         "AccountCommand.Accept",
+                        "AccountCommand.Divide",
+                        "CommitteeCommand.AnnounceFees",
+                        "SolverCommand.RecordConviction",
+                        "SolverCommand.RecordFee",
                         "AccountCommand.Issue",
                         "AccountCommand.Refund",
                         "AccountCommand.Stamp",

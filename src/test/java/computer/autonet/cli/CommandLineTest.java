@@ -85,8 +85,8 @@ class CommandLineTest extends AtAShell {
             Shell.Ran ran = shell.run("process", "act", "--as", "alice", "solver", action);
             assertThat(ran.exit()).isEqualTo(2);
             assertThat(ran.err())
-                    .isEqualToIgnoringNewLines(
-                            "UNKNOWN_ACTION: solver has no action '" + action + "'; it has Assign, Declare, Release");
+                    .isEqualToIgnoringNewLines("UNKNOWN_ACTION: solver has no action '" + action
+                            + "'; it has Assign, Declare, RecordConviction, RecordFee, Release");
         }
     }
 

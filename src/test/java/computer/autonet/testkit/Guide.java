@@ -24,6 +24,7 @@ public final class Guide {
             "keys.md",
             "monitoring.md",
             "rules.md",
+            "courts.md",
             "retention.md",
             "cassandra.md",
             "backup.md",

@@ -2,7 +2,6 @@ package computer.autonet.cli.account;
 
 import computer.autonet.base.Hash;
 import computer.autonet.client.internal.ProviderRecords;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.solver.ProviderRecord;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
@@ -15,9 +14,6 @@ public final class ReputationReport {
 
     /** Adds nothing for an identity without a record. */
     public static void addTo(Report report, Session session, Hash owner) {
-        if (!RulesFeature.REPUTATION.isEnacted(session.await(session.client().law()))) {
-            return;
-        }
         ProviderRecord record = session.await(ProviderRecords.read(session.client(), owner));
         if (record.equals(ProviderRecord.NONE)) {
             return;

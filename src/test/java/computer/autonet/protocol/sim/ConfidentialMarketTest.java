@@ -60,7 +60,9 @@ class ConfidentialMarketTest {
                 .as("the jurors that were drawn")
                 .isEqualTo(JURORS);
         assertThat(sale.profit(CHEAP).signum()).isEqualTo(honest ? 1 : -1);
-        assertThat(sale.total(SimulatedMarket.BENEFICIARY)).isEqualTo(Amount.parseTokens("0.2"));
+        assertThat(sale.total(SimulatedMarket.BENEFICIARY))
+                .as("royalties of 0.2 ATN, less the network's fee")
+                .isEqualTo(Amount.parseTokens("0.196"));
     }
 
     @Test
