@@ -9,7 +9,9 @@ public enum ReaderRevision {
     /** Adds durations, time zones, infinities, merged cells and totals. */
     THIRD,
     /** Release 0.5. It reads cells as the third does, and differs in how a training splits them and infers its label. Chats may have tools, ratings and preferences. */
-    FOURTH;
+    FOURTH,
+    /** Reads tags from vectors of zeros and ones, a reply's reasoning, and tool calls without the padding of columnar files. */
+    FIFTH;
 
     public boolean isAtLeast(ReaderRevision other) {
         return compareTo(other) >= 0;

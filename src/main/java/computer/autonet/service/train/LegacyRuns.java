@@ -31,15 +31,19 @@ final class LegacyRuns {
                     + " another --seed starts a new run";
 
     private static final Pattern MARKER = Pattern.compile("job-\\p{XDigit}+");
-    private static final Pattern SECOND_MARKER = Pattern.compile("job-\\p{XDigit}+-rules-3");
-    private static final Pattern THIRD_MARKER = Pattern.compile("job-\\p{XDigit}+-rules-4");
     private static final byte[] PREPROCESSING_START = "{\"input\":{\"type\":".getBytes(StandardCharsets.US_ASCII);
 
     private LegacyRuns() {}
 
-    /** Whether a run folder is from the release of the second or third revision, whose local trainings had rules version 3 or 4. */
+    /** Whether a run folder is from the release of the second, third or fourth revision, whose local trainings had rules version 3, 4 or 5. */
     static boolean hasRun(Optional<Path> dataDir, ReaderRevision revision) {
-        Pattern marker = revision == ReaderRevision.SECOND ? SECOND_MARKER : THIRD_MARKER;
+        int rulesVersion = switch (revision) {
+            case SECOND -> 3;
+            case THIRD -> 4;
+            case FOURTH -> 5;
+            case FIRST, FIFTH -> throw new IllegalArgumentException("no rules version marks the runs of " + revision);
+        };
+        Pattern marker = Pattern.compile(MARKER.pattern() + "-rules-" + rulesVersion);
         return dataDir.map(List::of).orElseGet(() -> entries(Path.of(".autonet"))).stream()
                 .flatMap(run -> entries(run).stream())
                 .anyMatch(file ->

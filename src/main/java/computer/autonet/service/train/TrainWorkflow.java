@@ -9,6 +9,7 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.data.dataset.LearningTask;
 import computer.autonet.ml.data.folder.Provenance;
 import computer.autonet.ml.evaluation.LinearProbe;
 import computer.autonet.ml.selection.AutoModel;
@@ -89,7 +90,7 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         var coverage = new DataCoverage(job);
         coverage.reportShare(listener, planner.settings().has(TrainOption.EPOCHS));
         // Earlier runs are searched with this scaling off, and must not each be timed.
-        if (scaling == JobPlanner.Scaling.ON && importer.options().revision().isAtLeast(ReaderRevision.FOURTH)) {
+        if (scaling == JobPlanner.Scaling.ON && importer.options().revision().isAtLeast(ReaderRevision.FIFTH)) {
             coverage.reportEpochTime(listener, trainer);
         }
         TrainingOrder order = !planner.settings().isSearch()
@@ -178,10 +179,13 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         boolean changedAfterThird = settings.has(TrainOption.TEXT)
                 || (settings.has(TrainOption.WEIGHT)
                         && (settings.has(TrainOption.CLASS_WEIGHT) || settings.has(TrainOption.FROM)));
-        return Stream.of(ReaderRevision.THIRD, ReaderRevision.SECOND)
+        boolean changedAfterFourth = importer.options().task().equals(Optional.of(LearningTask.TAGS));
+        return Stream.of(ReaderRevision.FOURTH, ReaderRevision.THIRD, ReaderRevision.SECOND)
                 .filter(hasRuns)
                 .filter(revision -> !settings.has(TrainOption.ENVIRONMENT) && !importer.hasImages(path))
-                .filter(revision -> revision == ReaderRevision.SECOND || changedAfterThird || importer.isCorpus(path))
+                .filter(revision -> revision == ReaderRevision.SECOND
+                        || (revision == ReaderRevision.THIRD ? changedAfterThird : changedAfterFourth)
+                        || importer.isCorpus(path))
                 .toList();
     }
 

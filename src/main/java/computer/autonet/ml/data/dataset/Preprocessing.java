@@ -473,8 +473,17 @@ public record Preprocessing(
      *
      * @param tags the most frequent first
      * @param separator what stood between them in the training table
+     * @param positions the length of that table's vectors of zeros and ones, whose positions name the tags; null if it listed names
      */
-    public record TagTarget(String column, List<String> tags, String separator) implements TargetEncoding {
+    public record TagTarget(
+            String column,
+            List<String> tags,
+            String separator,
+            @OmittedIfNull @Nullable Integer positions) implements TargetEncoding {
+        public TagTarget(String column, List<String> tags, String separator) {
+            this(column, tags, separator, null);
+        }
+
         @Override
         public ExampleSchema.Tags schema() {
             return new ExampleSchema.Tags(tags.size());

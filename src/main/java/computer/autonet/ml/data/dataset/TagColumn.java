@@ -2,6 +2,7 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.dataset.Preprocessing.TagTarget;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the tags of a label column, and reads them for a model (DATA-40). */
@@ -50,9 +52,18 @@ final class TagColumn {
 
     InferredLabel infer(Consumer<String> progress) {
         var syntax = new TagSyntax();
-        table.forEach("measuring", row -> syntax.notice(row.cell(index), 1));
-        String separator = syntax.separator();
-        table.forEach("measuring", row -> count(row, separator));
+        var vectors = new TagVectors();
+        table.forEach("measuring", row -> {
+            syntax.notice(row.cell(index), 1);
+            if (isLabelled(row.cell(index))) {
+                vectors.notice(row.cell(index));
+            }
+        });
+        Optional<Integer> positions =
+                vectors.length().filter(length -> table.revision().isAtLeast(ReaderRevision.FIFTH));
+        String separator = positions.isPresent() ? TagSets.SEPARATOR : syntax.separator();
+        positions.ifPresent(this::addPositions);
+        table.forEach("measuring", row -> count(row, separator, positions));
         List<String> tags = tags();
         if (tags.size() > ExampleSchema.MAX_TAGS) {
             throw tooMany();
@@ -66,13 +77,33 @@ final class TagColumn {
         notes.report(progress);
         String name = table.columns().get(index);
         return new InferredLabel(
-                new TagTarget(Cells.columnKey(name), tags, separator),
+                new TagTarget(Cells.columnKey(name), tags, separator, positions.orElse(null)),
                 ColumnFormat.PLAIN,
-                new DataSummary.ColumnUse(name, "label", tags.size() + " tags: " + DataSummary.firstFew(tags)),
+                new DataSummary.ColumnUse(
+                        name,
+                        "label",
+                        tags.size() + " tags: " + DataSummary.firstFew(tags)
+                                + (positions.isPresent() ? " (positions in a vector of zeros and ones)" : "")),
                 missing);
     }
 
-    private void count(TableRow row, String separator) {
+    /** A position that is never 1 is a tag too. */
+    private void addPositions(int length) {
+        if (length > ExampleSchema.MAX_TAGS) {
+            throw tooMany();
+        }
+        IntStream.range(0, length).forEach(position -> spellings.put(Integer.toString(position), 0L));
+    }
+
+    private List<String> ones(TableRow row, int length) {
+        return TagVectors.tags(row.cell(index), length)
+                .orElseThrow(() -> notes.refusal(
+                        row,
+                        "is not a vector of " + length + " zeros and ones, as other labels are",
+                        "give every row a 0 or 1 for each tag, or write NA if its tags are unknown"));
+    }
+
+    private void count(TableRow row, String separator, Optional<Integer> positions) {
         String cell = row.cell(index);
         if (!isLabelled(cell)) {
             missing++;
@@ -83,7 +114,8 @@ final class TagColumn {
         } else if (separator.equals(TagSyntax.SPACE) && cell.contains(separator)) {
             notes.add("split at spaces, because no cell has another separator", row);
         }
-        for (String tag : TagSyntax.split(cell, separator)) {
+        for (String tag :
+                positions.map(length -> ones(row, length)).orElseGet(() -> TagSyntax.split(cell, separator))) {
             if (tag.length() > MAX_CHARS) {
                 throw notes.refusal(
                         row, "has a tag of more than " + MAX_CHARS + " characters", "separate tags with ';'");
@@ -127,7 +159,18 @@ final class TagColumn {
             if (!isLabelled(row.cell(index))) {
                 return "";
             }
-            List<String> keys = TagSyntax.split(row.cell(index), target.separator()).stream()
+            Optional<List<String>> ones =
+                    Optional.ofNullable(target.positions()).flatMap(length -> TagVectors.tags(row.cell(index), length));
+            if (ones.isEmpty() && TagVectors.isVector(row.cell(index))) {
+                if (target.positions() != null) {
+                    notes.add("a vector that does not have " + target.positions() + " zeros and ones is no label", row);
+                    return "";
+                }
+                notes.add(
+                        "a vector of zeros and ones is read as the tags '0' and '1', because the model knows tags by name",
+                        row);
+            }
+            List<String> keys = ones.orElseGet(() -> TagSyntax.split(row.cell(index), target.separator())).stream()
                     .map(TagSyntax::key)
                     .flatMap(key -> known.containsKey(key) ? Stream.of(key) : splitOtherwise(key))
                     .toList();

@@ -4,6 +4,7 @@ import static computer.autonet.ml.data.dataset.ColumnFixture.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.port.training.Distribution;
 import computer.autonet.port.training.ExampleSchema;
 import java.io.IOException;
@@ -25,8 +26,66 @@ class LabelKindsTest {
 
     /** Repeats the cells, which have {@code #} between them, in 240 rows. */
     private ColumnFixture labels(String cells, String... flags) throws IOException {
+        return new ColumnFixture(folder, rows(cells), flags);
+    }
+
+    private static String rows(String cells) {
         String[] each = cells.replace("\"", "\"\"").split("#", -1);
-        return new ColumnFixture(folder, table("x,y", 240, i -> i % 7 + ".5,\"" + each[i % each.length] + "\""), flags);
+        return table("x,y", 240, i -> i % 7 + ".5,\"" + each[i % each.length] + "\"");
+    }
+
+    private ColumnFixture tags(String table, ReaderRevision revision) throws IOException {
+        return new ColumnFixture(folder, SampleFiles.utf8(table), revision, "--task=tags");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[0, 1, 1]#[0, 0, 1]#[0, 0, 0]",
+                "[0. 1. 1.]#[0. 0. 1.]#[]",
+                "(False, True, True)#[false,false,true]#",
+                "0,1,1#0,0,1#0,0,0",
+                "0 1 1#0 0 1#0 0 0",
+                "[\"0.0\",\"1.0\",\"1.0\"]#c(0, 0, 1)#{0,0,0}"
+            })
+    void aVectorOfZerosAndOnesHasATagForEachPosition(String cells) throws IOException {
+        List<String> lists = List.of("0,1,1", "0,0,1", "0,0,0");
+        String json = table("", 240, i -> "{\"x\":" + i % 7 + ".5,\"y\":[" + lists.get(i % 3) + "]}");
+        ColumnFixture read = tags(rows(cells), ReaderRevision.FIFTH);
+
+        assertThat(read.model.outputNames()).containsExactly("2", "1", "0");
+        assertThat(read.examples).isEqualTo(tags(json, ReaderRevision.FIFTH).examples);
+        assertThat(IntStream.range(0, 240).mapToObj(i -> read.examples.tags(i).toString()))
+                .containsOnly("{0, 1}", "{0}", "{}");
+    }
+
+    @Test
+    void numberedTagsAreNoVectorsAndAMalformedVectorIsRefused() throws IOException {
+        ColumnFixture numbered = tags(rows("[0,1]#[0,1]#[1]"), ReaderRevision.FIFTH);
+        assertThat(numbered.model.toJson().at("/target/positions").isMissingNode())
+                .isTrue();
+        assertThat(tags(rows("[0,1]#[1,0]"), ReaderRevision.FIFTH)
+                        .examples
+                        .tags(0)
+                        .cardinality())
+                .isOne();
+        for (String odd : List.of("[0,1]", "[0,-1,1]", "[0,0.5,1]")) {
+            assertThatThrownBy(() -> tags(rows("[0,1,1]#[1,0,0]#" + odd), ReaderRevision.FIFTH))
+                    .hasMessageContainingAll("line 4", "not a vector of 3 zeros and ones");
+        }
+    }
+
+    @Test
+    void aModelReadsVectorsAsItsTrainingDid() throws IOException {
+        ColumnFixture read = tags(rows("[0,1,1]#[0,0,1]#NA"), ReaderRevision.FIFTH);
+        read.read("x,y\n1,[1 0 1]\n2,[0 0 0]\n3,1;2\n4,[0 0 1 1]\n");
+        assertThat(read.truths).containsExactly("2;0", "[]", "2;1", "");
+        assertThat(read.notes()).contains("line 5", "does not have 3 zeros and ones");
+
+        ColumnFixture earlier = tags(rows("[0,1,1]#[0,0,1]"), ReaderRevision.FOURTH);
+        earlier.read("x,y\n1,[1 0 1]\n");
+        assertThat(earlier.truths).containsExactly("0;1");
+        assertThat(earlier.notes()).contains("knows tags by name");
     }
 
     @ParameterizedTest
