@@ -17,6 +17,8 @@ final class ChatFormatter {
     private static final Pattern SPACE = Pattern.compile("[\\p{IsWhite_Space}\\x1c-\\x1f]+");
     private static final String CALLS = "tool_calls";
     private static final String CONTENT = "content";
+    private static final String THINK = "<think>";
+    private static final String END_THINK = "</think>";
 
     /** Writes arguments with the spacing that constrained decoding allows. */
     private static final ChatTemplate AS_JSON = new ChatTemplate("{{ messages | tojson }}", Map.of());
@@ -92,13 +94,41 @@ final class ChatFormatter {
 
     /** The tokens up to the end of the message at this position. */
     int[] through(int reply) {
-        return tokenizer.encodeChat(messages(reply + 1), chat.tools(), false);
+        return tokenizer.encodeChat(messagesThrough(reply), chat.tools(), false);
+    }
+
+    /** A template that has no field for reasoning, but whose prompt asks for it in tags, gets it in the reply's content. */
+    private ArrayNode messagesThrough(int reply) {
+        ArrayNode messages = messages(reply + 1);
+        JsonNode reasoning = messages.path(reply).path(CorpusChat.REASONING);
+        if (reasoning.isMissingNode()) {
+            return messages;
+        }
+        String prompt = render(messages(reply), true).stripTrailing();
+        String content = messages.path(reply).path(CONTENT).asText();
+        if (showsReasoning(messages, prompt, reasoning)
+                || !prompt.contains(THINK)
+                || prompt.endsWith(THINK)
+                || prompt.endsWith(END_THINK)
+                || content.contains(END_THINK)) {
+            return messages;
+        }
+        ArrayNode tagged = messages.deepCopy();
+        ((ObjectNode) tagged.get(reply))
+                .put(CONTENT, THINK + "\n" + reasoning.asText().strip() + "\n" + END_THINK + "\n" + content);
+        return showsReasoning(tagged, prompt, reasoning) ? tagged : messages;
+    }
+
+    private boolean showsReasoning(ArrayNode messages, String prompt, JsonNode reasoning) {
+        String whole = render(messages, false);
+        return whole.startsWith(prompt)
+                && withoutSpace(whole.substring(prompt.length())).contains(withoutSpace(reasoning.asText()));
     }
 
     /** Some templates drop the reasoning from a reply, or put it behind another prompt than generation uses. They may change spacing. */
     void requireWhole(int reply) {
         String prompt = render(messages(reply), true).stripTrailing();
-        ArrayNode messages = messages(reply + 1);
+        ArrayNode messages = messagesThrough(reply);
         String whole = render(messages, false);
         if (!whole.startsWith(prompt)) {
             throw unsuitable("does not append the reply to its prompt");
@@ -109,6 +139,10 @@ final class ChatFormatter {
                 throw unsuitable("leaves out part of the reply, such as its reasoning");
             }
             omissions.accept("text beside a tool call");
+        }
+        JsonNode reasoning = messages.path(reply).path(CorpusChat.REASONING);
+        if (!reasoning.isMissingNode() && !showsReasoning(messages, prompt, reasoning)) {
+            omissions.accept("the reasoning of replies");
         }
     }
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.ToolChat;
 import java.util.ArrayList;
@@ -23,6 +24,9 @@ import java.util.stream.Stream;
 
 /** The messages and tools of one training chat, in the form in which the model server gives them to a template (LLAMA-06). */
 public final class CorpusChat {
+    /** The field in which a template finds the reasoning that precedes a reply. */
+    public static final String REASONING = "reasoning_content";
+
     static final String SYSTEM = "system";
     static final String USER = "user";
     static final String ASSISTANT = "assistant";
@@ -32,6 +36,7 @@ public final class CorpusChat {
     /** The field of a single call in OpenAI's older format, and the speaker of calls in ShareGPT. */
     private static final String FUNCTION_CALL = "function_call";
 
+    private static final List<String> REASONING_FIELDS = List.of(REASONING, "reasoning", "thinking");
     private static final List<String> ROLES = List.of(SYSTEM, USER, ASSISTANT, TOOL);
 
     /** Each reply is tokenized with all that precedes it, so the work is quadratic. */
@@ -39,6 +44,8 @@ public final class CorpusChat {
 
     private final String place;
     private final boolean readsTools;
+    private final boolean removesPadding;
+    private final boolean readsReasoning;
     private final boolean prompt;
     private final ArrayNode messages = JSON.createArrayNode();
     private final ArrayNode tools = JSON.createArrayNode();
@@ -49,16 +56,17 @@ public final class CorpusChat {
 
     private int calls;
 
-    /** @param readsTools false for a reader before the fourth, which refuses tool calls and weights */
-    CorpusChat(String place, boolean readsTools) {
-        this(place, readsTools, false);
-    }
-
-    /** A chat that is only a {@code prompt} may have any length, role and weight, and a number as its content. */
-    CorpusChat(String place, boolean readsTools, boolean prompt) {
+    /**
+     * A chat that is only a {@code prompt} may have any length, role and weight, and a number as its content.
+     *
+     * @param revision one before the fourth refuses tool calls and weights, and one before the fifth keeps padding and reads no reasoning
+     */
+    CorpusChat(String place, ReaderRevision revision, boolean prompt) {
         this.prompt = prompt;
         this.place = place;
-        this.readsTools = readsTools;
+        this.readsTools = revision.isAtLeast(ReaderRevision.FOURTH);
+        this.removesPadding = revision.isAtLeast(ReaderRevision.FIFTH);
+        this.readsReasoning = revision.isAtLeast(ReaderRevision.FIFTH) && !prompt;
     }
 
     public int size() {
@@ -69,7 +77,22 @@ public final class CorpusChat {
     public ArrayNode messages(int count) {
         ArrayNode first = JSON.createArrayNode();
         messages.valueStream().limit(count).forEach(message -> first.add(message.<JsonNode>deepCopy()));
+        if (removesPadding) {
+            first.forEach(message -> message.path(CALLS).forEach(this::removePadding));
+        }
         return first;
+    }
+
+    /** It needs the tool's definition, which is read after the messages. */
+    private void removePadding(JsonNode call) {
+        ObjectNode function = call.withObjectProperty("function");
+        JsonNode schema = tools.valueStream()
+                .map(CorpusChat::function)
+                .filter(tool -> tool.path("name").equals(function.path("name")))
+                .findFirst()
+                .orElseGet(JSON::missingNode)
+                .path("parameters");
+        function.set("arguments", StoredJson.arguments(function.path("arguments"), schema));
     }
 
     public JsonNode tools() {
@@ -170,6 +193,9 @@ public final class CorpusChat {
         ObjectNode message = add(role, onlyCalls ? "" : text(content, role));
         weighted.set(size() - 1, weight == 1);
         made.forEach(call -> addCall(message, call));
+        if (readsReasoning && role.equals(ASSISTANT)) {
+            known.addAll(addReasoning(message, given));
+        }
         if (role.equals(TOOL)) {
             linkResult(message, given.path("tool_call_id").asText(""));
         }
@@ -177,6 +203,23 @@ public final class CorpusChat {
                 .filter(field -> !field.getValue().isNull() && !known.contains(field.getKey()))
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** Returns the names of the fields that hold this reasoning, or a blank one. */
+    private static List<String> addReasoning(ObjectNode message, JsonNode given) {
+        List<String> read = new ArrayList<>();
+        for (String field : REASONING_FIELDS) {
+            if (given.path(field).isTextual()) {
+                String text = given.path(field).asText();
+                if (!text.isBlank() && !message.has(REASONING)) {
+                    message.put(REASONING, text);
+                }
+                if (text.isBlank() || text.equals(message.path(REASONING).asText())) {
+                    read.add(field);
+                }
+            }
+        }
+        return read;
     }
 
     private String text(JsonNode content, String role) {
@@ -187,7 +230,7 @@ public final class CorpusChat {
                 : List.of(content);
         boolean textual = parts.stream().allMatch(JsonNode::isTextual);
         if (role.equals(TOOL) && !content.isMissingNode() && (!textual || parts.isEmpty())) {
-            return content.toString();
+            return (removesPadding ? StoredJson.result(content) : content).toString();
         }
         require(
                 textual || (prompt && (content.isNumber() || content.isBoolean())),
@@ -239,7 +282,8 @@ public final class CorpusChat {
                     .map(name -> parsed(function.path(name)))
                     .filter(schema -> !isAbsent(schema))
                     .findFirst()
-                    .ifPresent(schema -> definition.set("parameters", schema));
+                    .ifPresent(schema ->
+                            definition.set("parameters", removesPadding ? StoredJson.schema(schema) : schema));
         }
         return true;
     }

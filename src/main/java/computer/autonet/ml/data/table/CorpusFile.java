@@ -9,10 +9,13 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.ReaderRevision;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Training data for a language model (LLAMA-06): plain text, records in JSON or in a table, or one column of a table. Encoding,
@@ -88,9 +91,25 @@ public final class CorpusFile {
                 .map(field -> field + ".0")
                 .toList();
         return (isJson ? Optional.of(TableFile.open(file, lists)) : table)
-                .map(rows -> rows.columns().stream().map(Cells::columnKey).toList())
-                .map(keys -> CorpusRecord.namesCorpus(keys) || CorpusRecord.namesPreference(keys, file))
+                .map(this::holdsCorpus)
                 .orElseGet(() -> CorpusTables.regularColumns(file).size() < 2);
+    }
+
+    private boolean holdsCorpus(TableFile rows) {
+        List<String> keys = rows.columns().stream().map(Cells::columnKey).toList();
+        return CorpusRecord.namesCorpus(keys)
+                || CorpusRecord.namesPreference(keys, file)
+                || (file.options().revision().isAtLeast(ReaderRevision.FIFTH)
+                        && IntStream.range(0, keys.size())
+                                .anyMatch(column ->
+                                        CorpusRecord.isWholeMessage(keys.get(column)) && holdsObjects(rows, column)));
+    }
+
+    private static boolean holdsObjects(TableFile rows, int column) {
+        var found = new AtomicBoolean();
+        rows.forEach(row ->
+                found.set(found.get() || RecordFile.parse(row.cell(column)).isObject()));
+        return found.get();
     }
 
     public void read(Visitor visitor) {

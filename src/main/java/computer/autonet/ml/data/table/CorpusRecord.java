@@ -68,12 +68,12 @@ public final class CorpusRecord {
 
     private CorpusRecord(JsonNode record, String file, long line, ReaderRevision revision, boolean onlyPrompt) {
         this.onlyPrompt = onlyPrompt;
-        this.record = record;
+        this.record = revision.isAtLeast(ReaderRevision.FIFTH) ? StoredJson.decoded(record, CHATS) : record;
         this.place = file + ", line " + line;
         this.line = line;
         this.revision = revision;
-        this.chat = new CorpusChat(place, readsFeedback(revision), onlyPrompt);
-        for (var field : record.properties()) {
+        this.chat = new CorpusChat(place, revision, onlyPrompt);
+        for (var field : this.record.properties()) {
             spellings.putIfAbsent(Cells.columnKey(field.getKey()), field.getKey());
             if (!field.getValue().isNull()) {
                 fields.put(field.getKey(), false);
@@ -119,7 +119,13 @@ public final class CorpusRecord {
     /** Whether a flattened key belongs to a list of messages. */
     public static boolean isPartOfChat(String key) {
         return Stream.concat(CHATS.stream(), Stream.of("prompt", "input.messages"))
-                .anyMatch(list -> key.startsWith(list + ".0."));
+                        .anyMatch(list -> key.startsWith(list + ".0."))
+                || isWholeMessage(key);
+    }
+
+    /** Whether a flattened key is that of a first message that is one cell, as it is if stored as JSON text. */
+    static boolean isWholeMessage(String key) {
+        return CHATS.stream().anyMatch(list -> key.equals(list + ".0"));
     }
 
     private void parsePrompt(Optional<String> field, boolean asChat) {
@@ -354,7 +360,7 @@ public final class CorpusRecord {
     }
 
     private Alternative alternative(String name, Optional<String> list) {
-        var side = new CorpusChat(place, true);
+        var side = new CorpusChat(place, revision, false);
         JsonNode reply = read(name);
         if (reply.isEmpty() && reply.asText("").isBlank()) {
             return new Alternative(side, "");

@@ -46,7 +46,8 @@ public final class RecordFile {
                 && !start.get(0).strip().startsWith("[");
     }
 
-    private static JsonNode parse(String line) {
+    /** A missing node unless the text is one JSON value. */
+    static JsonNode parse(String line) {
         try {
             return EXACT.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(line);
         } catch (JsonProcessingException e) {

@@ -36,25 +36,31 @@ class ChatImportTest {
              {'role': 'assistant', 'content': null, 'tool_calls': [{'id': 'x', 'function': {'name': 'f', 'arguments': '{\\'n\\':1}'}}]},
              {'role': 'tool', 'tool_call_id': 'x', 'content': '7'}, YES]}""";
 
+    private static final String REASONED =
+            "{'messages': [ASK, {'role': 'assistant', 'reasoning_content': 'hm ', 'content': 'yes'}]}";
+
     @TempDir
     Path folder;
 
     private final List<String> notes = new ArrayList<>();
     private String template = TEMPLATE;
-    private ReaderRevision revision = ReaderRevision.FOURTH;
+    private ReaderRevision revision = ReaderRevision.FIFTH;
     private boolean prefersPairs;
     private int maxTokens = 200;
 
     /** Each example as text, with a bar before its first scored token, or between the sides of a pair. */
     private List<String> read(String content) throws IOException {
-        Path model = TinyLlama.write(folder.resolve("model"));
-        Files.writeString(model.resolve("chat_template.jinja"), template);
-        Path file = Files.writeString(
+        return read(Files.writeString(
                 folder.resolve("data"),
                 content.replace("ASK", "{'role': 'user', 'content': 'q'}")
                         .replace("YES", "{'role': 'assistant', 'content': 'yes'}")
                         .replace("NO", "{'role': 'assistant', 'content': 'no'}")
-                        .replace('\'', '"'));
+                        .replace('\'', '"')));
+    }
+
+    private List<String> read(Path file) throws IOException {
+        Path model = TinyLlama.write(folder.resolve("model"));
+        Files.writeString(model.resolve("chat_template.jinja"), template);
         var options = new ReadOptions(
                 Optional.empty(),
                 Optional.empty(),
@@ -71,7 +77,7 @@ class ChatImportTest {
         try (var importer = new DataImporter(options.atMost(revision), notes::add)) {
             EncodedExamples examples = importer.whole(
                     importer.analyzeCorpus(file, () -> PretrainedDecoder.fetch(model.toString(), notes::add)));
-            if (revision == ReaderRevision.FOURTH) {
+            if (revision.isAtLeast(ReaderRevision.FOURTH)) {
                 assertThat(importer.kind(file)).isEqualTo(DataKind.CORPUS);
             }
             return IntStream.range(0, examples.count())
@@ -100,6 +106,55 @@ class ChatImportTest {
         assertThat(read(chat))
                 .containsExactlyInAnyOrder("f u:q;a:|f{\"n\": 1};", "f u:q;a:f{\"n\": 1};t:7call00001;a:|yes;");
         assertThat(notes).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"structs.parquet", "json.parquet", "strings.parquet", "padded.jsonl"})
+    void chatsThatArrowStoredGiveTheExamplesOfTheirOriginal(String form) throws IOException {
+        template = TEMPLATE.replace("t.function.name", "t.function.parameters | tojson");
+        List<String> original = read(SampleFiles.FIXTURES.resolve("chats.jsonl"));
+
+        assertThat(String.join("", original))
+                .contains(
+                        "|f{\"n\": 1, \"at\": {\"x\": 0.5}};",
+                        "|g{\"at\": {\"on\": true}, \"id\": \"07\"};",
+                        "|h{\"id\": null};");
+        assertThat(read(SampleFiles.FIXTURES.resolve("chats-" + form))).isEqualTo(original);
+        assertThat(notes).isEmpty();
+    }
+
+    @Test
+    void aNullThatTheToolDeclaresStaysInAJsonFile() throws IOException {
+        assertThat(read("""
+                {'tools': [{'name': 'f', 'parameters': {'properties': {'n': {'default': null}}}}],
+                 'messages': [ASK, {'role': 'assistant', 'tool_calls': [{'name': 'f', 'arguments': {'n': null}}]}]}""")).containsExactly("f u:q;a:|f{\"n\": null};");
+    }
+
+    @Test
+    void theFourthReaderKeepsPaddingAndReadsNoReasoning() throws IOException {
+        revision = ReaderRevision.FOURTH;
+        assertThat(read(SampleFiles.FIXTURES.resolve("chats-structs.parquet")))
+                .contains("f u:f;a:|f{\"n\": \"1\", \"at\": {\"x\": \"0.5\", \"on\": null}, \"id\": null};");
+        template = TEMPLATE.replace("{{ m.content }}", "{{ m.reasoning_content }}{{ m.content }}");
+        assertThat(read(REASONED)).containsExactly("u:q;a:|yes;");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reasoning_content", "reasoning", "thinking"})
+    void reasoningIsLearnedWithItsReply(String field) throws IOException {
+        template = TEMPLATE.replace("{{ m.content }}", "{{ m.reasoning_content }}{{ m.content }}");
+        assertThat(read(REASONED.replace("reasoning_content", field))).containsExactly("u:q;a:|hm yes;");
+        assertThat(notes).isEmpty();
+    }
+
+    @Test
+    void aTemplateWithoutAFieldForReasoningGetsItInTagsOrIsReported() throws IOException {
+        template = "<think>? " + TEMPLATE;
+        assertThat(read(REASONED)).containsExactly("<think>? u:q;a:|<think>\nhm\n</think>\nyes;");
+        assertThat(notes).isEmpty();
+        template = TEMPLATE;
+        assertThat(read(REASONED)).containsExactly("u:q;a:|yes;");
+        assertThat(notes).singleElement().asString().contains("leaves out the reasoning of replies");
     }
 
     @Tag("models")
@@ -199,7 +254,7 @@ class ChatImportTest {
     void aFileThatAnEarlierReaderLearnedGivesItsPairsOnlyOnRequest(String content) throws IOException {
         revision = ReaderRevision.THIRD;
         List<String> before = read(content);
-        revision = ReaderRevision.FOURTH;
+        revision = ReaderRevision.FIFTH;
         assertThat(read(content)).isEqualTo(before);
         assertThat(notes).anyMatch(note -> note.contains("--beta 0.1"));
         prefersPairs = true;

@@ -99,6 +99,11 @@ record ParquetField(
                                 && element.getLogicalType().isSetMAP());
     }
 
+    boolean isJson() {
+        return element.getConverted_type() == ConvertedType.JSON
+                || (element.isSetLogicalType() && element.getLogicalType().isSetJSON());
+    }
+
     /** Whether this repeated child of a list only wraps the element. In the older two-level form it is the element. */
     boolean wrapsElement() {
         return children.size() == 1 && !wrapsRepeatedField() && !name().equals("array") && !name().endsWith("_tuple");

@@ -45,7 +45,7 @@ final class RecordAssembler {
         if (field.children().isEmpty()) {
             JsonNode value = columns.get(field.firstLeaf()).next();
             rowChars.spend(value.asText().length() + 1L);
-            return value;
+            return field.isJson() && value.isTextual() ? TypedText.ofJson(value.asText()) : value;
         }
         ParquetField child = field.children().get(0);
         if (field.isList()) {
@@ -68,7 +68,10 @@ final class RecordAssembler {
     private ObjectNode struct(ParquetField field) {
         rowChars.spend(CONTAINER_CHARS);
         ObjectNode struct = JsonNodeFactory.instance.objectNode();
-        field.children().forEach(child -> struct.set(child.name(), read(child)));
+        for (ParquetField child : field.children()) {
+            JsonNode value = read(child);
+            struct.set(child.name(), value.isNull() ? UnsetField.INSTANCE : value);
+        }
         return struct;
     }
 
