@@ -48,7 +48,7 @@ final class MarketStories {
                         "id issue acme/buyer --key bot --spend 100")
                 .given(GovernanceStories.each(Worker.COORDINATORS, "court enlist $court 100"))
                 .commands("market create --project #project --court #court --royalty 20% --window 10m")
-                .step("market serve, InferenceProvider", run -> {
+                .step("market serve, InferenceProvider, ReplySender", run -> {
                     try (var provider = provider(run, run.client())) {
                         MarketBuyer.open(
                                         new MarketClient(run.othersClient(), run.newest("market")),
@@ -183,7 +183,7 @@ final class MarketStories {
                         new MarketClient(run.othersClient(), run.newest("market")),
                         Cast.key("grace"),
                         Amount.ofTokens(10)))
-                .step("worker --court, AutoJury, AutoSeller", run -> {
+                .step("worker --court, AutoJury, JurorKeys, AutoSeller", run -> {
                     NetworkClient client = run.client();
                     try (var worker = new Worker(run, client, List.of(Worker.job(Role.SOLVER, "bob")))) {
                         run.turns(

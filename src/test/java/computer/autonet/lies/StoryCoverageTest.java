@@ -27,7 +27,7 @@ class StoryCoverageTest {
     /** Subjects, and why they have no step. */
     private static final Map<String, String> EXEMPT = Map.ofEntries(
             Map.entry(
-                    "account show, blob list, bridge show, dao watch, key registered, mandate list, proposal list, provider show, task repeat, estimate_training, list_markets, list_proposals, show_allowance",
+                    "account show, blob list, bridge show, dao watch, judge show, key registered, mandate list, proposal list, provider show, task repeat, estimate_training, list_markets, list_proposals, show_allowance",
                     "signs nothing, and only reports"),
             Map.entry("network profile save", "sets the pins, and signs nothing"),
             Map.entry("mcp", "each tool counts separately"),

@@ -415,7 +415,7 @@ final class TrainingStories {
                 .file("private.csv", table(300, 2))
                 .step("train --bounty", TrainingStories::offerBounty)
                 .threaded()
-                .step("worker --data", TrainingStories::earnBounty)
+                .step("worker --data, BountyHolder", TrainingStories::earnBounty)
                 .followsProject()
                 .step(
                         "BountyProposer",
