@@ -200,6 +200,8 @@ final class MarketStories {
                 .mayLockAgain()
                 // A seller that seems to have failed to join takes its stake back.
                 .risking(Risk.RECEIPT, "SubmitResponse|refusal|receipt", "market Leave: new")
+                // So does a seller that cannot follow its market's log.
+                .risking(Risk.OMISSION, "UNIMPLEMENTED for watch", "market Leave: new")
                 // The juror stakes from what the seller leaves, and any delay changes that.
                 .risking(Risk.RECEIPT, "", "account Lock for court: .amount");
     }
