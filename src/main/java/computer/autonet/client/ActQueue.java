@@ -1,6 +1,7 @@
 package computer.autonet.client;
 
 import com.google.protobuf.UnsafeByteOperations;
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.LruMap;
@@ -14,6 +15,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Receipt;
+import computer.autonet.support.Anchors;
 import computer.autonet.v1.GetNonceRequest;
 import computer.autonet.v1.GetNonceResponse;
 import computer.autonet.v1.SubmitRequest;
@@ -21,6 +23,7 @@ import computer.autonet.v1.SubmitResponse;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -189,7 +192,11 @@ final class ActQueue {
         }
 
         private Message sign(long nonce, NetworkInfo info) {
-            return MessageCodec.sign(key, info.id(), target, command, nonce, info.nowMillis() + LIFE_MILLIS);
+            return MessageCodec.sign(key, info.id(), target, command, nonce, info.nowMillis() + LIFE_MILLIS, anchor());
+        }
+
+        private Optional<Bytes> anchor() {
+            return repeatable || network.timer().isSimulated() ? Optional.empty() : Optional.of(Anchors.random());
         }
 
         /** Continues an intent whose earlier messages may have been applied. */

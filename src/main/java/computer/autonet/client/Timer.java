@@ -32,6 +32,11 @@ public interface Timer {
         public Executor blocking() {
             return work -> DaemonThreads.start("autonet-client", work);
         }
+
+        @Override
+        public boolean isSimulated() {
+            return false;
+        }
     };
 
     /** Milliseconds since 1970. */
@@ -43,6 +48,11 @@ public interface Timer {
     /** Runs tasks that may call {@link #await}. */
     default Executor blocking() {
         return after(0);
+    }
+
+    /** A simulation must be reproducible, so its messages get no random anchor (WORK-01). */
+    default boolean isSimulated() {
+        return true;
     }
 
     /** The same future, which fails with a {@link java.util.concurrent.TimeoutException} if it is not complete by then. */

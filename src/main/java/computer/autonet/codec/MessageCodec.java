@@ -25,6 +25,9 @@ public final class MessageCodec {
     /** The action of a message that only shows who asks (GATE-22): no process knows it. */
     public static final String FIND_IDENTITY = "FindIdentity";
 
+    /** More than the largest signature, key and tags take together. */
+    private static final int MAX_ENVELOPE_BYTES = 8 * 1024;
+
     private MessageCodec() {}
 
     /** What the bytes of a message are. */
@@ -148,8 +151,21 @@ public final class MessageCodec {
     /** Signs a command. */
     public static Message sign(
             SigningKey key, Hash network, ProcessId target, Command command, long nonce, long expiresMillis) {
+        return sign(key, network, target, command, nonce, expiresMillis, Optional.empty());
+    }
+
+    /** @param anchor 32 bytes that tell otherwise equal messages apart; left out if the command may need the room */
+    public static Message sign(
+            SigningKey key,
+            Hash network,
+            ProcessId target,
+            Command command,
+            long nonce,
+            long expiresMillis,
+            Optional<Bytes> anchor) {
         Command act = command instanceof BoundCommand bound ? bound.act() : command;
         KindCodec<?, ?, ?> codec = KindCodec.ofCommand(act, target.kind());
+        Bytes body = codec.bodyOf(act);
         return Message.sign(
                 key,
                 network,
@@ -157,8 +173,8 @@ public final class MessageCodec {
                 codec.actionOf(act),
                 nonce,
                 expiresMillis,
-                codec.bodyOf(act),
-                Optional.empty(),
+                body,
+                body.size() <= maxSize() - MAX_ENVELOPE_BYTES ? anchor : Optional.empty(),
                 command instanceof BoundCommand bound ? Optional.of(bound.digest()) : Optional.empty());
     }
 

@@ -41,6 +41,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -201,6 +202,49 @@ class NetworkClientTest {
         get(two.submit(ALICE, account, pay(1)));
         get(one.submit(ALICE, account, pay(1)));
         assertThat(balance()).isEqualTo(Amount.ofTokens(97));
+    }
+
+    @Test
+    void work01EqualPaymentsOfTwoClientsInTheSameMillisecondAreBothApplied() throws Exception {
+        long now = get(client(network).network()).nowMillis();
+        GatewayService stopped = Failing.gateway(
+                network,
+                (method, request, real) -> method.equals("getNetwork")
+                        ? ((CompletionStage<?>) real.call())
+                                .thenApply(answer -> ((GetNetworkResponse) answer)
+                                        .toBuilder().setNowMillis(now).build())
+                        : real.call());
+        Timer timer = new StoppedMachine(now);
+        var one = new NetworkClient(new NodeGateway(stopped, materializer), Witness.NONE, timer);
+        var two = new NetworkClient(new NodeGateway(stopped, materializer), Witness.NONE, timer);
+        get(one.submit(ALICE, account, pay(1)));
+        Receipt second = get(two.submit(ALICE, account, pay(1)));
+        Receipt third = get(one.submit(ALICE, account, pay(1)));
+        assertThat(third.slot()).isGreaterThan(second.slot());
+        assertThat(balance()).isEqualTo(Amount.ofTokens(97));
+    }
+
+    /** The machine's timer within one millisecond. */
+    private record StoppedMachine(long millis) implements Timer {
+        @Override
+        public Executor after(long delayMillis) {
+            return MACHINE.after(delayMillis);
+        }
+
+        @Override
+        public <T> CompletableFuture<T> within(long delayMillis, CompletableFuture<T> answer) {
+            return MACHINE.within(delayMillis, answer);
+        }
+
+        @Override
+        public <T> T await(CompletableFuture<T> answer) {
+            return MACHINE.await(answer);
+        }
+
+        @Override
+        public boolean isSimulated() {
+            return MACHINE.isSimulated();
+        }
     }
 
     @Test

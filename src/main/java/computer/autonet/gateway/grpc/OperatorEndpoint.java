@@ -18,6 +18,7 @@ import computer.autonet.port.keys.KeysException;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
+import computer.autonet.support.Anchors;
 import computer.autonet.v1.ActRequest;
 import computer.autonet.v1.ActResponse;
 import computer.autonet.v1.DrainRequest;
@@ -223,7 +224,14 @@ public final class OperatorEndpoint implements OperatorService {
     private Bytes sign(Act act, long nonce) {
         long expires = clock.millis() + LIFE.toMillis();
         try {
-            return MessageCodec.sign(act.key(), network, act.target(), act.command(), nonce, expires)
+            return MessageCodec.sign(
+                            act.key(),
+                            network,
+                            act.target(),
+                            act.command(),
+                            nonce,
+                            expires,
+                            Optional.of(Anchors.random()))
                     .raw();
         } catch (IllegalArgumentException e) {
             throw Problem.of(Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()), "shorten the act");

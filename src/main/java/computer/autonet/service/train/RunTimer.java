@@ -45,6 +45,11 @@ final class RunTimer implements Timer, AutoCloseable {
     }
 
     @Override
+    public boolean isSimulated() {
+        return false;
+    }
+
+    @Override
     public void close() {
         longDelays.shutdownNow();
     }
