@@ -91,7 +91,7 @@ public record BountyBaseline(Trainer trainer, SavedModel initial, BooleanSupplie
      * @param rows all test rows; the first {@code judged} are those of round 1
      */
     public Score crossValidate(EncodedExamples rows, int judged) {
-        // Beside so many other rows, round 1's add too little to be worth five trainings.
+        // With this many training rows, the rows of round 1 add too little to justify five trainings.
         return score(rows.count() >= FOLDS * judged ? folds(rows, judged, 1, 1) : folds(rows, judged, FOLDS, 1));
     }
 
