@@ -10,6 +10,7 @@ import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelDesigner;
+import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.support.UserError;
@@ -129,6 +130,11 @@ public final class ModelSelection {
             FamilyOption.check(options, model.family(analysis.schema()).name());
         }
         return analysis;
+    }
+
+    /** The family for the result of {@link #analyze}. Trees may still give way to an MLP in {@link #create}. */
+    public ModelFamily family(DataAnalysis analysis) {
+        return model.knownFamily().map(ModelFamily::named).orElseGet(() -> model.family(analysis.schema()));
     }
 
     public boolean growsTrees() {

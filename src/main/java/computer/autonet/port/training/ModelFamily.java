@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.ServiceLoader;
 import java.util.function.IntToLongFunction;
@@ -101,7 +102,20 @@ public interface ModelFamily {
     }
 
     /**
-     * Adapts the learning rate and optimiser of {@link #scaledDefaults} to the length of a run. Other changes are ignored.
+     * The number of solvers of a training on one machine, where they take turns. It must not depend on the machine. Empty if such a
+     * training gets the defaults of a network.
+     */
+    default OptionalInt localSolvers() {
+        return OptionalInt.empty();
+    }
+
+    /** Defaults for a training with the {@link #localSolvers}. They must not depend on the machine. */
+    default Hyperparameters localDefaults(ModelManifest manifest, long exampleCount, int solvers) {
+        return scaledDefaults(manifest, exampleCount, solvers);
+    }
+
+    /**
+     * Adapts the learning rate and optimiser of {@link #scaledDefaults} or {@link #localDefaults} to the length of a run. Other changes are ignored.
      *
      * @param planned those defaults, with the rounds, steps and batch that follow from the user's options
      */

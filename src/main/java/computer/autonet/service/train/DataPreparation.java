@@ -19,32 +19,42 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Reads and splits the data of a training without rewards, and builds its initial model. */
+/**
+ * Reads and splits the data of a training without rewards, and builds its initial model.
+ *
+ * @param planner has the number of solvers for which the data was split
+ */
 record DataPreparation(
-        TrainingInputs inputs, ModelSelection chooser, DataAnalysis analysis, UnaryOperator<SavedModel> weighting) {
-    static DataPreparation of(TrainWorkflow workflow, Path path, JobPlanner planner, JobPlanner.Scaling scaling) {
+        TrainingInputs inputs,
+        JobPlanner planner,
+        ModelSelection chooser,
+        DataAnalysis analysis,
+        UnaryOperator<SavedModel> weighting) {
+    static DataPreparation of(TrainWorkflow workflow, Path path, JobPlanner given, JobPlanner.Scaling scaling) {
         TrainingListener listener = workflow.listener();
         DataImporter importer = workflow.importer();
         Optional<Path> test = workflow.locations().test();
         listener.status("reading the data");
-        ModelSelection chooser = planner.selection(scaling, listener::relay);
+        ModelSelection chooser = given.selection(scaling, listener::relay);
         DataAnalysis analysis = chooser.analyze(importer, path);
         analysis.description().forEach(listener::relay);
-        if (planner.settings().has(TrainOption.CLASS_WEIGHT)) {
+        ReaderRevision revision = importer.options().revision();
+        if (given.settings().has(TrainOption.CLASS_WEIGHT)) {
             ClassWeighting.requireClasses(analysis.schema());
         }
-        if (planner.settings().has(TrainOption.BETA) && !analysis.schema().hasPreferences()) {
+        if (given.settings().has(TrainOption.BETA) && !analysis.schema().hasPreferences()) {
             throw new UserError(
                     "FLAG_INVALID",
                     "--beta applies only to preference pairs",
                     "leave it out, or give records with chosen and rejected");
         }
+        JobPlanner planner = given.forFamily(chooser.family(analysis), revision);
         ImportedData data = chooser.growsTrees()
                 ? importer.splitShared(analysis, test, planner.seed())
                 : importer.split(analysis, test, planner.seed(), planner.solvers(), planner.minRoundsPerPass());
         TrainSettings settings = planner.settings();
         Optional<ImportedData> all = settings.find(TrainOption.REFIT)
-                .map(given -> importer.unsplit(
+                .map(flag -> importer.unsplit(
                         analysis, planner.seed(), planner.solvers(), planner.minRoundsPerPass(), chooser.growsTrees()));
         String split = describe(data, all);
         listener.relay(split);
@@ -61,7 +71,6 @@ record DataPreparation(
         SavedModel created = settings.find(TrainOption.BETA)
                 .map(beta -> DpoFamily.withBeta(designed, beta.floatValue()))
                 .orElse(designed);
-        ReaderRevision revision = importer.options().revision();
         UnaryOperator<SavedModel> weighting = planner.weighting(created, data, revision);
         Optional<Refit> refit = all.map(rows -> new Refit(
                 rows,
@@ -72,6 +81,7 @@ record DataPreparation(
                 .toList();
         return new DataPreparation(
                 new TrainingInputs(weighting.apply(created), data, description, refit, caveats),
+                planner,
                 chooser,
                 fitted,
                 weighting);

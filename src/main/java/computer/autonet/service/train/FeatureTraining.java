@@ -55,7 +55,7 @@ record FeatureTraining(TrainWorkflow workflow, DispatchingTrainer trainer, Featu
     private static final long MAX_SAVED_BYTES = 10L << 30;
 
     Report run(Path source) throws IOException, InterruptedException {
-        var planner = new JobPlanner(options.local());
+        var planner = JobPlanner.local(options.local());
         TrainWorkflow.Prepared prepared = workflow.prepare(source, planner, JobPlanner.Scaling.ON);
         SavedModel initial = prepared.order().first().initial();
         BaseFunctions.Encoder encoder = BaseFunctions.frozenEncoder(initial)
@@ -77,11 +77,15 @@ record FeatureTraining(TrainWorkflow workflow, DispatchingTrainer trainer, Featu
             });
             BoughtFeatures bought = features.summary();
             workflow.listener().info(bought.line());
-            Report result = withOwnJournal(prepared, features)
+            TrainWorkflow.Prepared run = workflow.currentOrPrevious(
+                    reading -> reading.equals(workflow)
+                            ? prepared
+                            : reading.prepare(source, planner, JobPlanner.Scaling.ON),
+                    LegacyRuns.revisionsBelow(options.folder()),
+                    training -> EmbeddedNetwork.holds(journal(training, features), training.fingerprint()));
+            Report result = withJournal(journal(run.order(), features))
                     .embedded(
-                            new TrainWorkflow.Prepared(
-                                    prepared.order(), prepared.inputs().with(bought)),
-                            planner);
+                            new TrainWorkflow.Prepared(run.order(), run.inputs().with(bought)), planner);
             return result.with(
                     "features",
                     report.with("rows", bought.rows())
@@ -92,11 +96,14 @@ record FeatureTraining(TrainWorkflow workflow, DispatchingTrainer trainer, Featu
     }
 
     /** Unchecked features may be false, so no other training may continue from rounds that used them. */
-    private TrainWorkflow withOwnJournal(TrainWorkflow.Prepared prepared, FeatureFile features) {
+    private Path journal(TrainingOrder training, FeatureFile features) {
+        Hash run = Hash.digest(training.fingerprint() + " " + features.digest() + " "
+                + PathNames.portable(workflow.locations().out().normalize()));
+        return options.folder().resolve("train-" + run.brief());
+    }
+
+    private TrainWorkflow withJournal(Path journal) {
         TrainWorkflow.Locations given = workflow.locations();
-        Hash run = Hash.digest(prepared.order().fingerprint() + " " + features.digest() + " "
-                + PathNames.portable(given.out().normalize()));
-        Path journal = options.folder().resolve("train-" + run.brief());
         return new TrainWorkflow(
                 workflow.listener(),
                 workflow.importer(),

@@ -19,11 +19,16 @@ import computer.autonet.protocol.project.Sampling;
 import computer.autonet.protocol.project.TaskProposers;
 import computer.autonet.support.UserError;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** Turns options into a job: its schedule, optimiser and checks. The model's family supplies the defaults. */
-record JobPlanner(TrainSettings settings) {
+/**
+ * Turns options into a job: its schedule, optimiser and checks. The model's family supplies the defaults.
+ *
+ * @param local whether the job may get the {@link LocalDefaults}; {@link #forFamily} decides
+ */
+record JobPlanner(TrainSettings settings, boolean local) {
     /** Forward multiply-adds of a training that takes about a second. Sampling a shorter one saves nothing worth its risk. */
     private static final double MIN_SAMPLED_COST = 2e9;
 
@@ -37,6 +42,24 @@ record JobPlanner(TrainSettings settings) {
         /** For a network before rules version 3, or a run that began on one. */
         OFF,
         ON
+    }
+
+    /** With the defaults of a network. */
+    JobPlanner(TrainSettings settings) {
+        this(settings, false);
+    }
+
+    /** For a training on this machine. */
+    static JobPlanner local(TrainSettings settings) {
+        return new JobPlanner(settings, true);
+    }
+
+    /** Fixes the number of solvers. Call it once, before the data is cut into shards. */
+    JobPlanner forFamily(ModelFamily family, ReaderRevision revision) {
+        OptionalInt solvers = local ? LocalDefaults.solvers(family, settings, revision) : OptionalInt.empty();
+        return solvers.isPresent()
+                ? local(settings.with(TrainOption.SOLVERS, solvers.getAsInt()))
+                : new JobPlanner(settings);
     }
 
     int solvers() {
@@ -81,9 +104,18 @@ record JobPlanner(TrainSettings settings) {
         ModelManifest manifest = initial.manifest();
         ModelFamily family = ModelFamily.named(manifest.family());
         if (family instanceof BoostedFamily) {
-            return treeJob(initial, data, scaling, family.defaults(manifest, data.trainingCount(), solvers()));
+            return treeJob(
+                    initial,
+                    data,
+                    scaling,
+                    local
+                            ? family.localDefaults(manifest, data.trainingCount(), solvers())
+                            : family.defaults(manifest, data.trainingCount(), solvers()));
         }
         long examples = data.trainingCount() / roundsPerPass(data);
+        if (local) {
+            return job(initial, data, scaling, family.localDefaults(manifest, examples, solvers()));
+        }
         ModelFamily.Hyperparameters plain = family.defaults(manifest, examples, solvers());
 
         if (scaling == Scaling.OFF) {

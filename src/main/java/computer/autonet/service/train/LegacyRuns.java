@@ -35,6 +35,21 @@ final class LegacyRuns {
 
     private LegacyRuns() {}
 
+    /** The earlier revisions that have runs in {@code --data-dir}, or else in the default run folders; the latest first. */
+    static List<ReaderRevision> revisions(Optional<Path> dataDir) {
+        return Stream.of(ReaderRevision.FOURTH, ReaderRevision.THIRD, ReaderRevision.SECOND)
+                .filter(revision -> hasRun(dataDir, revision))
+                .toList();
+    }
+
+    /** The same for all run folders in {@code parent}. */
+    static List<ReaderRevision> revisionsBelow(Path parent) {
+        return entries(parent).stream()
+                .flatMap(run -> revisions(Optional.of(run)).stream())
+                .distinct()
+                .toList();
+    }
+
     /** Whether a run folder is from the release of the second, third or fourth revision, whose local trainings had rules version 3, 4 or 5. */
     static boolean hasRun(Optional<Path> dataDir, ReaderRevision revision) {
         int rulesVersion = switch (revision) {

@@ -12,6 +12,7 @@ import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.data.dataset.LearningTask;
 import computer.autonet.ml.data.folder.Provenance;
 import computer.autonet.ml.evaluation.LinearProbe;
+import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.ml.selection.AutoModel;
 import computer.autonet.ml.selection.FamilyOption;
 import computer.autonet.ml.selection.LocalModelName;
@@ -69,11 +70,14 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
 
     record Prepared(TrainingOrder order, ModelDelivery.LocalInputs inputs) {}
 
-    Prepared prepare(Path path, JobPlanner planner, JobPlanner.Scaling scaling) {
-        if (planner.settings().hasRewards()) {
+    Prepared prepare(Path path, JobPlanner given, JobPlanner.Scaling scaling) {
+        if (given.settings().hasRewards()) {
+            JobPlanner planner =
+                    given.forFamily(new GrpoFamily(), importer.options().revision());
             return new EnvironmentPreparation(this, planner).prepare(path, scaling);
         }
-        var read = DataPreparation.of(this, path, planner, scaling);
+        var read = DataPreparation.of(this, path, given, scaling);
+        JobPlanner planner = read.planner();
         ImportedData data = read.inputs().data();
         TrainingJob planned = planner.job(read.inputs().initial(), data, scaling);
         TrainingJob job = importer.options().revision().isCurrent() ? planner.adapted(planned) : planned;
@@ -174,7 +178,7 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         return isStarted.test(current.order()) ? current : started.get().orElse(current);
     }
 
-    /** The earlier revisions that have runs, and may prepare this command differently. All encode images and generated tasks alike. */
+    /** The earlier revisions that have runs, and may prepare this command differently for a network. All encode images and generated tasks alike. */
     List<ReaderRevision> differingRevisions(Path path, TrainSettings settings, Predicate<ReaderRevision> hasRuns) {
         boolean changedAfterThird = settings.has(TrainOption.TEXT)
                 || (settings.has(TrainOption.WEIGHT)
@@ -255,8 +259,7 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         Prepared prepared = earlierRun(path, planner, LegacyRuns.inFolders(locations.dataDir()), this::hasJournal)
                 .orElseGet(() -> currentOrPrevious(
                         workflow -> workflow.prepare(path, planner, JobPlanner.Scaling.ON),
-                        differingRevisions(
-                                path, planner.settings(), revision -> LegacyRuns.hasRun(locations.dataDir(), revision)),
+                        LegacyRuns.revisions(locations.dataDir()),
                         this::hasJournal));
         return embedded(prepared, planner);
     }

@@ -64,7 +64,7 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
         boolean estimate = settings.has(TrainOption.ESTIMATE);
         if (!settings.isRemote() && !estimate) {
             EmbeddedHost.preload();
-            return workflow.embedded(source, new JobPlanner(settings));
+            return workflow.embedded(source, JobPlanner.local(settings));
         }
         List<Identity> members =
                 MemberArguments.resolve(

@@ -18,6 +18,7 @@ import computer.autonet.protocol.learning.Tree;
 import computer.autonet.protocol.learning.TreeEnsemble;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /** The family {@code trees}: gradient-boosted decision trees for classification and regression on tables (TREE-08). */
 public final class TreesFamily extends ReproducibleFamily implements BoostedFamily {
@@ -124,6 +125,12 @@ public final class TreesFamily extends ReproducibleFamily implements BoostedFami
     @Override
     public Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers) {
         return new TreeDefaults(manifest.schema(), exampleCount).schedule(shape(manifest), solvers);
+    }
+
+    /** Trees that several solvers grow from the same model correct the same errors. */
+    @Override
+    public OptionalInt localSolvers() {
+        return OptionalInt.of(1);
     }
 
     @Override
