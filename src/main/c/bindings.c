@@ -15,8 +15,9 @@
 #include <cpuid.h>
 
 /* Set once, before any kernel runs. */
-static int avx512;
+static int avx512, vnni;
 #define CHOSEN(name) (avx512 ? name##_avx512 : name)
+#define CHOSEN_INTEGER(name) (!vnni ? CHOSEN(name) : avx512 ? name##_avx512_vnni : name##_vnni)
 
 /* The JVM has checked the foundation of AVX-512 and the system's support, but not these extensions. */
 METHOD(jint, chooseVectorBits, jboolean allow_avx512) {
@@ -25,8 +26,19 @@ METHOD(jint, chooseVectorBits, jboolean allow_avx512) {
     avx512 = allow_avx512 && __get_cpuid_count(7, 0, &a, &b, &c, &d) && (b & needed) == needed;
     return avx512 ? 512 : 256;
 }
+
+METHOD(jboolean, chooseVnni, jboolean allow) {
+    (void)env;
+    unsigned a, b, c, d;
+    /* AVX512_VNNI is bit 11 of ECX in leaf 7.0, and AVX-VNNI is bit 4 of EAX in leaf 7.1. */
+    int known = __get_cpuid_count(7, 0, &a, &b, &c, &d);
+    if (avx512) vnni = allow && known && (c >> 11 & 1);
+    else vnni = allow && known && a >= 1 && __get_cpuid_count(7, 1, &a, &b, &c, &d) && (a >> 4 & 1);
+    return (jboolean)vnni;
+}
 #else
 #define CHOSEN(name) name
+#define CHOSEN_INTEGER(name) name
 #endif
 
 typedef struct {
@@ -114,21 +126,23 @@ METHOD(void, multiplyBlocks, jint rows, jint depth, jint count, jfloatArray a_ar
     for (int j = 0; j < count; j++) unpin(&(pinned){env, arrays[j], blocks[j]});
 }
 
-METHOD(void, roundInputs, jint rows, jint depth, jfloatArray a_array, jint a_from, jint a_stride, jintArray pairs_array,
-       jfloatArray scales_array) {
+METHOD(void, roundInputs, jboolean int4, jint rows, jint depth, jfloatArray a_array, jint a_from, jint a_stride,
+       jintArray words_array, jfloatArray scales_array) {
     PIN(a);
-    PIN(pairs);
+    PIN(words);
     PIN(scales);
-    CHOSEN(round_inputs)(rows, depth, (matrix){a + a_from, a_stride, 1}, (int32_t *)pairs, scales);
+    (int4 ? CHOSEN_INTEGER(round_for_int4) : CHOSEN_INTEGER(round_for_int8))(rows, depth, (matrix){a + a_from, a_stride, 1},
+                                                                             (int32_t *)words, scales);
 }
 
-METHOD(void, multiplyInt8, jint rows, jint groups, jint columns, jintArray pairs_array, jfloatArray scales_array,
-       jobject buffer, jint from, jfloatArray c_array, jint c_from, jint c_stride) {
+METHOD(void, multiplyQuantized, jboolean int4, jint rows, jint groups, jint columns, jintArray words_array,
+       jfloatArray scales_array, jobject buffer, jint from, jfloatArray c_array, jint c_from, jint c_stride) {
     const int8_t *weights = (*env)->GetDirectBufferAddress(env, buffer);
-    PIN(pairs);
+    PIN(words);
     PIN(scales);
     PIN(c);
-    CHOSEN(multiply_int8)(rows, groups, columns, (int32_t *)pairs, scales, weights + from, c + c_from, c_stride);
+    (int4 ? CHOSEN_INTEGER(multiply_int4) : CHOSEN_INTEGER(multiply_int8))(rows, groups, columns, (int32_t *)words, scales,
+                                                                           weights + from, c + c_from, c_stride);
 }
 
 METHOD(void, exp, jfloatArray x_array, jint from, jint count) {

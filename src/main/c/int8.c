@@ -1,48 +1,18 @@
-/* Products with 8-bit weights (KERNEL-16). Int8Matrix.java and NativeInt8Inputs.java describe the layouts. */
-#include "kernels.h"
-#include "simd.h"
+/* Products with 8-bit weights (KERNEL-16). Int8Matrix.java and NativeRoundedInputs.java describe the layouts. */
+#include "integers.h"
 
-enum { STEPS = GROUP / 2, LINE = 2 * BLOCK_ROWS, GROUP_BYTES = (1 + STEPS) * LINE, VECTORS = BLOCK_ROWS / LANES };
-enum { TILE_ROWS = LANES == 8 ? 4 : 8, TILE_VECTORS = 2, STREAMS = LANES == 16 ? 4 : 2, MAX_INPUT = 2047 };
+enum { GROUP = 64, STEPS = GROUP / 2, GROUP_BYTES = (1 + STEPS) * LINE, GROUP_WORDS = STEPS, MAX_INPUT = 2047 };
+enum { VECTORS = BLOCK_ROWS / LANES, TILE_ROWS = LANES == 8 ? 4 : 8, TILE_VECTORS = 2, STREAMS = LANES == 16 ? 4 : 2 };
 
-/* The magnitudes of floats are ordered as their bits, with NaN last. */
-INLINE float largest_magnitude(const vec values[GROUP / LANES]) {
-    mask largest = {0};
-    UNROLLED for (int v = 0; v < GROUP / LANES; v++) {
-        mask magnitude = (mask)values[v] & INT32_MAX;
-        largest = (mask)choose(magnitude > largest, (vec)magnitude, (vec)largest);
-    }
-    union {
-        int32_t bits;
-        float value;
-    } result = {0};
-    for (int i = 0; i < LANES; i++) result.bits = largest[i] > result.bits ? largest[i] : result.bits;
-    return result.value;
-}
+#include "quantized.h"
 
-/* Rounds a group, of which `count` values exist, and returns its scale. */
-INLINE float round_group(const float *x, int count, int32_t *pairs) {
+INLINE void store_levels(const mask levels[GROUP / LANES], int32_t *pairs) {
     typedef int16_t shorts __attribute__((vector_size(2 * LANES), aligned(4), may_alias));
-    vec values[GROUP / LANES];
-    UNROLLED for (int j = 0; j < GROUP; j += LANES) values[j / LANES] = j < count ? load_up_to(x + j, count - j) : splat(0);
-    float largest = largest_magnitude(values);
-    if (!(largest >= 0x1p-100f && largest < __builtin_inff())) {
-        __builtin_memset(pairs, 0, sizeof(int32_t[STEPS]));
-        return largest * 0;
-    }
-    UNROLLED for (int j = 0; j < GROUP; j += LANES) {
-        vec rounded = values[j / LANES] * ((float)MAX_INPUT / largest) + ROUNDER;
-        *(shorts *)(pairs + j / 2) = __builtin_convertvector((mask)rounded, shorts);
-    }
-    return largest / (float)MAX_INPUT;
+    UNROLLED for (int v = 0; v < GROUP / LANES; v++) *(shorts *)(pairs + v * LANES / 2) = __builtin_convertvector(levels[v], shorts);
 }
 
-void VARIANT(round_inputs)(int rows, int depth, matrix a, int32_t *pairs, float *scales) {
-    for (int i = 0; i < rows; i++) {
-        for (int p = 0, index = i; p < depth; p += GROUP, index += rows) {
-            scales[index] = round_group(a.values + i * a.row_stride + p, depth - p, pairs + index * STEPS);
-        }
-    }
+void VARIANT(round_for_int8)(int rows, int depth, matrix a, int32_t *words, float *scales) {
+    round_rows(rows, depth, a, words, scales);
 }
 
 /* Adds the exact sums of a group to the results. `line` points into the group's first line. */
@@ -76,7 +46,6 @@ INLINE void tile(int rows, const int32_t *pairs, const float *scales, const int8
     }
 }
 
-/* Both operands are read once and in order. A group of weights and the results stay in the L1 cache. */
 static void multiply_block(int rows, int groups, const int32_t *pairs, const float *scales, const int8_t *group, float *c) {
     for (int g = 0; g < groups; g++, group += GROUP_BYTES) {
         for (int i = 0, height; i < rows; i += height, pairs += height * STEPS, scales += height) {
@@ -89,7 +58,6 @@ static void multiply_block(int rows, int groups, const int32_t *pairs, const flo
     }
 }
 
-/* One row is limited by memory, which a core reads faster from several places at once: here `gap` blocks apart. */
 static void stream_blocks(int groups, int gap, const int32_t *pairs, const float *scales, const int8_t *group, float *c) {
     ptrdiff_t stride = (ptrdiff_t)gap * groups * GROUP_BYTES;
     for (int g = 0; g < groups; g++, group += GROUP_BYTES, pairs += STEPS) {
@@ -116,18 +84,7 @@ static void stream_blocks(int groups, int gap, const int32_t *pairs, const float
     }
 }
 
-/* C += A Wᵀ for at most MAX_INPUT_ROWS rounded rows of A, and `columns` rows of W from the start of a block. */
-void VARIANT(multiply_int8)(int rows, int groups, int columns, const int32_t *pairs, const float *scales,
+void VARIANT(multiply_int8)(int rows, int groups, int columns, const int32_t *words, const float *scales,
                             const int8_t *weights, float *c, ptrdiff_t c_stride) {
-    ptrdiff_t block_bytes = (ptrdiff_t)groups * GROUP_BYTES;
-    int gap = rows == 1 ? columns / BLOCK_ROWS / STREAMS : 0;
-    for (int j = 0; j < gap; j++) stream_blocks(groups, gap, pairs, scales, weights + j * block_bytes, c + j * BLOCK_ROWS);
-    _Alignas(64) float sums[MAX_INPUT_ROWS * BLOCK_ROWS];
-    for (int j = gap * STREAMS * BLOCK_ROWS; j < columns; j += BLOCK_ROWS) {
-        int width = min(BLOCK_ROWS, columns - j);
-        if (width < BLOCK_ROWS) __builtin_memset(sums, 0, sizeof sums);
-        copy_rows(rows, width, c + j, c_stride, sums, BLOCK_ROWS);
-        multiply_block(rows, groups, pairs, scales, weights + j / BLOCK_ROWS * block_bytes, sums);
-        copy_rows(rows, width, sums, BLOCK_ROWS, c + j, c_stride);
-    }
+    multiply_rows(rows, groups, columns, words, scales, weights, c, c_stride);
 }

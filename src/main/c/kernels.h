@@ -10,7 +10,15 @@
 
 /* For x86-64 each kernel is compiled twice, under two names, and bindings.c chooses between them. */
 #define KERNEL(type, name, ...) type name(__VA_ARGS__), name##_avx512(__VA_ARGS__)
-#ifdef AVX512
+
+/* The quantized products are compiled twice more, with VNNI. */
+#define INTEGER_KERNEL(type, name, ...) KERNEL(type, name, __VA_ARGS__), name##_vnni(__VA_ARGS__), name##_avx512_vnni(__VA_ARGS__)
+
+#if defined(AVX512) && defined(VNNI)
+#define VARIANT(name) name##_avx512_vnni
+#elif defined(VNNI)
+#define VARIANT(name) name##_vnni
+#elif defined(AVX512)
 #define VARIANT(name) name##_avx512
 #else
 #define VARIANT(name) name
@@ -20,8 +28,8 @@
 enum { PANEL_COLUMNS = 16, MAX_DEPTH = 576, MAX_BLOCKS = 12, BLOCK_ROWS = 32, PAIRS = BLOCK_ROWS / 2 };
 typedef enum { BF16, F16, F32 } block_format;
 
-/* As in Int8Matrix.java and Int8Inputs.java. */
-enum { GROUP = 64, MAX_INPUT_ROWS = 32 };
+/* As in RoundedInputs.java. */
+enum { MAX_INPUT_ROWS = 32 };
 
 typedef struct {
     const float *values;
@@ -45,9 +53,14 @@ KERNEL(void, multiply_blocks, int rows, int depth, int count, matrix a, block_fo
        ptrdiff_t c_stride);
 
 /* int8.c */
-KERNEL(void, round_inputs, int rows, int depth, matrix a, int32_t *pairs, float *scales);
-KERNEL(void, multiply_int8, int rows, int groups, int columns, const int32_t *pairs, const float *scales,
-       const int8_t *weights, float *c, ptrdiff_t c_stride);
+INTEGER_KERNEL(void, round_for_int8, int rows, int depth, matrix a, int32_t *words, float *scales);
+INTEGER_KERNEL(void, multiply_int8, int rows, int groups, int columns, const int32_t *words, const float *scales,
+               const int8_t *weights, float *c, ptrdiff_t c_stride);
+
+/* int4.c */
+INTEGER_KERNEL(void, round_for_int4, int rows, int depth, matrix a, int32_t *words, float *scales);
+INTEGER_KERNEL(void, multiply_int4, int rows, int groups, int columns, const int32_t *words, const float *scales,
+               const int8_t *weights, float *c, ptrdiff_t c_stride);
 
 /* functions.c */
 KERNEL(void, exponentials, float *values, int count);

@@ -53,8 +53,6 @@ INLINE vec fused(vec a, vec b, vec c) { return _mm512_fmadd_ps(a, b, c); }
 INLINE vec choose(mask condition, vec yes, vec no) { return (vec)((condition & (mask)yes) | (~condition & (mask)no)); }
 INLINE vec greater(vec a, vec b) { return _mm512_max_ps(a, b); }
 INLINE vec load_bf16(const void *from) { return (vec)((bits)_mm512_cvtepu16_epi32(_mm256_loadu_si256(from)) << 16); }
-INLINE mask load_byte_pairs(const void *from) { return (mask)_mm512_cvtepi8_epi16(_mm256_loadu_si256(from)); }
-INLINE mask add_pair_products(mask a, mask b, mask c) { return c + (mask)_mm512_madd_epi16((__m512i)a, (__m512i)b); }
 
 INLINE void load_transposed(const float *from, ptrdiff_t stride, vec columns[LANES]) {
     UNROLLED for (int j = 0; j < LANES; j += 4) {
@@ -83,12 +81,6 @@ INLINE vec greater(vec a, vec b) { return _mm256_max_ps(a, b); }
 
 INLINE vec load_bf16(const void *from) { return (vec)((bits)_mm256_cvtepu16_epi32(_mm_loadu_si128(from)) << 16); }
 
-/* Widens signed bytes to 16 bits, two for each lane. */
-INLINE mask load_byte_pairs(const void *from) { return (mask)_mm256_cvtepi8_epi16(_mm_loadu_si128(from)); }
-
-/* Adds the products of the signed halves of a and b to each lane of c. */
-INLINE mask add_pair_products(mask a, mask b, mask c) { return c + (mask)_mm256_madd_epi16((__m256i)a, (__m256i)b); }
-
 /* Reads a square of LANES rows, `stride` values apart, as its columns. */
 INLINE void load_transposed(const float *from, ptrdiff_t stride, vec columns[LANES]) {
     UNROLLED for (int j = 0; j < LANES; j += 4) {
@@ -111,12 +103,6 @@ INLINE vec fused(vec a, vec b, vec c) { return (vec)vfmaq_f32((float32x4_t)c, (f
 INLINE vec choose(mask condition, vec yes, vec no) { return (vec)((condition & (mask)yes) | (~condition & (mask)no)); }
 INLINE vec greater(vec a, vec b) { return choose(a > b, a, b); }
 INLINE vec load_bf16(const void *from) { return (vec)vshll_n_u16(vreinterpret_u16_u8(vld1_u8(from)), 16); }
-INLINE mask load_byte_pairs(const void *from) { return (mask)vmovl_s8(vld1_s8(from)); }
-
-INLINE mask add_pair_products(mask a, mask b, mask c) {
-    int16x8_t x = (int16x8_t)a, y = (int16x8_t)b;
-    return c + (mask)vpaddq_s32(vmull_s16(vget_low_s16(x), vget_low_s16(y)), vmull_high_s16(x, y));
-}
 
 INLINE void load_transposed(const float *from, ptrdiff_t stride, vec columns[LANES]) {
     float32x4x2_t even = vzipq_f32(vld1q_f32(from), vld1q_f32(from + 2 * stride));

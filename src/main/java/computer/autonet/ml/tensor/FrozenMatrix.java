@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A large weight that is held once, in 16 bits if that loses nothing. The same copy serves products in both directions and embedding
- * lookups. One that is {@linkplain #ofInt8 quantized} serves only inference on the CPU. Thread-safe.
+ * lookups. One that is {@linkplain WeightFormat#view quantized} serves only inference on the CPU. Thread-safe.
  */
 public final class FrozenMatrix {
     /** Decodes rows. */
@@ -20,7 +20,7 @@ public final class FrozenMatrix {
     private final int columns;
     private final FrozenBlock[] blocks;
     private final boolean bf16;
-    private final @Nullable Int8Matrix int8;
+    private final @Nullable QuantizedMatrix quantized;
     private @Nullable FloatMatrix dense;
 
     /** Reads each row once, in ascending order, and does not keep the reader. */
@@ -32,20 +32,21 @@ public final class FrozenMatrix {
         this(rows, columns, blocks, null);
     }
 
-    private FrozenMatrix(int rows, int columns, FrozenBlock[] blocks, @Nullable Int8Matrix int8) {
+    FrozenMatrix(QuantizedMatrix quantized) {
+        this(quantized.rows(), quantized.columns(), new FrozenBlock[0], quantized);
+    }
+
+    private FrozenMatrix(int rows, int columns, FrozenBlock[] blocks, @Nullable QuantizedMatrix quantized) {
         this.rows = rows;
         this.columns = columns;
         this.blocks = blocks;
-        this.int8 = int8;
-        this.bf16 = int8 == null && Arrays.stream(blocks).allMatch(block -> block.format() == FrozenBlock.Format.BF16);
+        this.quantized = quantized;
+        this.bf16 =
+                quantized == null && Arrays.stream(blocks).allMatch(block -> block.format() == FrozenBlock.Format.BF16);
     }
 
-    /**
-     * A view of what {@link Int8Matrix#quantize} wrote, from the position of a direct or mapped buffer. The position does not move.
-     * An address that is a multiple of 64 is fastest.
-     */
     public static FrozenMatrix ofInt8(int rows, int columns, ByteBuffer packed) {
-        return new FrozenMatrix(rows, columns, new FrozenBlock[0], new Int8Matrix(rows, columns, packed));
+        return WeightFormat.INT8.view(rows, columns, packed);
     }
 
     private static FrozenBlock[] pack(int rows, int columns, RowReader reader) {
@@ -77,12 +78,12 @@ public final class FrozenMatrix {
 
     /** The transpose as a right operand for many rows. */
     RightOperand transposed(Kernels kernels) {
-        return int8 == null ? kernels.forward(this) : new Int8Product(kernels, int8);
+        return quantized == null ? kernels.forward(this) : new QuantizedProduct(kernels, quantized);
     }
 
     /** {@code y += x thisᵀ}, by the fastest method for the number of rows. */
     void project(Kernels kernels, FloatMatrix x, FloatMatrix y, ParallelLoop loop) {
-        if (int8 == null) {
+        if (quantized == null) {
             kernels.project(x, this, y, loop);
         } else {
             transposed(kernels).multiplyAdd(x.view(), y.view(), loop);
@@ -90,8 +91,8 @@ public final class FrozenMatrix {
     }
 
     private FrozenBlock[] floatBlocks() {
-        if (int8 != null) {
-            throw new IllegalStateException("8-bit weights serve only inference on the CPU");
+        if (quantized != null) {
+            throw new IllegalStateException("quantized weights serve only inference on the CPU");
         }
         return blocks;
     }
@@ -115,8 +116,8 @@ public final class FrozenMatrix {
         FloatMatrix selected = FloatMatrix.zeros(indices.length, columns);
         for (int i = 0; i < indices.length; i++) {
             Objects.checkIndex(indices[i], rows);
-            if (int8 != null) {
-                int8.readRow(indices[i], selected.values(), i * columns);
+            if (quantized != null) {
+                quantized.readRow(indices[i], selected.values(), i * columns);
                 continue;
             }
             FrozenBlock block = blocks[indices[i] / FrozenBlock.ROWS];

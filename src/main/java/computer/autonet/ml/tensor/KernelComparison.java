@@ -34,7 +34,8 @@ final class KernelComparison {
     private final FloatMatrix y;
     private final FloatMatrix weight;
     private final FrozenMatrix frozen;
-    private final FrozenMatrix quantized;
+    private final FrozenMatrix int8;
+    private final FrozenMatrix int4;
     private final float[] page;
     private final float[] factors;
 
@@ -48,11 +49,28 @@ final class KernelComparison {
         FrozenMatrix.RowReader reader =
                 (row, target, offset) -> System.arraycopy(weights, row * trial.depth, target, offset, trial.depth);
         this.frozen = new FrozenMatrix(weight.rows(), weight.columns(), reader);
-        ByteBuffer packed = ByteBuffer.allocateDirect((int) Int8Matrix.byteSize(weight.rows(), weight.columns()));
-        Int8Matrix.quantize(weight.rows(), weight.columns(), reader, packed);
-        this.quantized = FrozenMatrix.ofInt8(weight.rows(), weight.columns(), packed.flip());
+        this.int8 = quantized(WeightFormat.INT8, reader);
+        this.int4 = int4Weights();
         this.page = weights(trial.depth * PageKernel.COLUMNS);
         this.factors = weights(y.values().length);
+    }
+
+    private FrozenMatrix quantized(WeightFormat format, FrozenMatrix.RowReader reader) {
+        ByteBuffer packed = ByteBuffer.allocateDirect((int) format.byteSize(trial.columns, trial.depth));
+        format.quantize(trial.columns, trial.depth, reader, packed);
+        return format.view(trial.columns, trial.depth, packed.flip());
+    }
+
+    /** Random codes and finite scales of both signs. The quantizer's tables would slow every start. */
+    private FrozenMatrix int4Weights() {
+        int[] words = new int[(int) WeightFormat.INT4.byteSize(trial.columns, trial.depth) / Integer.BYTES];
+        for (int i = 0; i < words.length; i++) {
+            boolean scales = i * Integer.BYTES % Int4Matrix.GROUP_BYTES < QuantizedMatrix.LINE;
+            words[i] = scales ? (random.nextInt() & 0x81FF81FF) | 0x3C003C00 : random.nextInt();
+        }
+        ByteBuffer packed = ByteBuffer.allocateDirect(words.length * Integer.BYTES);
+        packed.asIntBuffer().put(words);
+        return WeightFormat.INT4.view(trial.columns, trial.depth, packed);
     }
 
     /** Small enough for the interpreter, with whole and partial tiles of each kind. */
@@ -113,7 +131,8 @@ final class KernelComparison {
                 .multiplyAdd(
                         y.view(), results.add("a frozen product's gradient", x).view(), loop);
         kernels.project(x, frozen, results.add("a projection", y), loop);
-        quantized.project(kernels, x, results.add("an 8-bit product", y), loop);
+        int8.project(kernels, x, results.add("an 8-bit product", y), loop);
+        int4.project(kernels, x, results.add("a 4-bit product", y), loop);
         int padded = Gemm.ceilDiv(trial.rows, PageKernel.ROWS) * PageKernel.ROWS;
         float[] sums = Arrays.copyOf(y.values(), padded * PageKernel.COLUMNS);
         kernels.pageKernel()

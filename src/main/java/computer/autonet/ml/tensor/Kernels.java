@@ -23,8 +23,8 @@ interface Kernels {
     /** {@code y += x weightᵀ}, by the fastest method for the number of rows. */
     void project(FloatMatrix x, FrozenMatrix weight, FloatMatrix y, ParallelLoop loop);
 
-    /** Rounds up to {@link Int8Inputs#MAX_ROWS} contiguous rows. */
-    Int8Inputs roundInputs(MatrixView x);
+    /** Rounds up to {@link RoundedInputs#MAX_ROWS} contiguous rows. */
+    RoundedInputs roundInputs(WeightFormat format, MatrixView x);
 
     PageKernel pageKernel();
 

@@ -17,6 +17,9 @@ final class NativeCalls {
     /** On x86-64, selects the widest variant of the kernels that the processor has, and returns its width. */
     static native int chooseVectorBits(boolean allowAvx512);
 
+    /** On x86-64, after {@link #chooseVectorBits}: selects VNNI for quantized products if that width has it, and returns whether it does. */
+    static native boolean chooseVnni(boolean allow);
+
     static native long address(ByteBuffer direct);
 
     static native void pack(
@@ -65,13 +68,15 @@ final class NativeCalls {
             int cFrom,
             int cStride);
 
-    static native void roundInputs(int rows, int depth, float[] a, int aFrom, int aStride, int[] pairs, float[] scales);
+    static native void roundInputs(
+            boolean int4, int rows, int depth, float[] a, int aFrom, int aStride, int[] words, float[] scales);
 
-    static native void multiplyInt8(
+    static native void multiplyQuantized(
+            boolean int4,
             int rows,
             int groups,
             int columns,
-            int[] pairs,
+            int[] words,
             float[] scales,
             ByteBuffer weights,
             int from,

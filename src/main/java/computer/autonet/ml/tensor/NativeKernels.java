@@ -56,8 +56,8 @@ final class NativeKernels implements Kernels {
     }
 
     @Override
-    public Int8Inputs roundInputs(MatrixView x) {
-        return new NativeInt8Inputs(x);
+    public RoundedInputs roundInputs(WeightFormat format, MatrixView x) {
+        return new NativeRoundedInputs(format, x);
     }
 
     @Override

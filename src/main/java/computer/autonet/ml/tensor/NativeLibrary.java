@@ -51,6 +51,9 @@ final class NativeLibrary {
                 loadFromAnyFolder(library.readAllBytes());
             }
             loaded = new NativeKernels(x86 ? NativeCalls.chooseVectorBits(CpuFeatures.hasAvx512()) : 128);
+            if (x86) {
+                NativeCalls.chooseVnni(true);
+            }
         }
         return loaded;
     }

@@ -33,8 +33,8 @@ final class ScalarKernels implements JavaKernels {
     }
 
     @Override
-    public Int8Inputs roundInputs(MatrixView x) {
-        return ScalarInt8Inputs.of(x);
+    public RoundedInputs roundInputs(WeightFormat format, MatrixView x) {
+        return ScalarRoundedInputs.of(format, x);
     }
 
     @Override

@@ -49,8 +49,8 @@ final class VectorKernels implements JavaKernels {
     }
 
     @Override
-    public Int8Inputs roundInputs(MatrixView x) {
-        return VectorInt8Inputs.of(x);
+    public RoundedInputs roundInputs(WeightFormat format, MatrixView x) {
+        return VectorRoundedInputs.of(format, x);
     }
 
     @Override

@@ -3,11 +3,13 @@ package computer.autonet.port.training;
 import computer.autonet.support.UserError;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** How a language model's frozen matrices are rounded for inference: the values of {@code --quantize} (LLAMA-10). */
 public enum Quantization {
     NONE,
-    INT8;
+    INT8,
+    INT4;
 
     /** No family knows this setting, so a manifest that has it cannot be trained. */
     private static final String SETTING = "quantize";
@@ -15,10 +17,14 @@ public enum Quantization {
     /** @throws TrainingException RECIPE_INVALID if the manifest names an unknown one */
     public static Quantization of(ModelManifest manifest) {
         String name = manifest.settings().get(SETTING);
-        if (name != null && !name.equals(INT8.toString())) {
-            throw TrainingException.recipeInvalid("the model's quantization is unknown", "upgrade Autonet");
+        if (name == null) {
+            return NONE;
         }
-        return name == null ? NONE : INT8;
+        return Stream.of(INT8, INT4)
+                .filter(known -> name.equals(known.toString()))
+                .findFirst()
+                .orElseThrow(() ->
+                        TrainingException.recipeInvalid("the model's quantization is unknown", "upgrade Autonet"));
     }
 
     /** The manifest with this quantization in place of its own. */
@@ -39,10 +45,14 @@ public enum Quantization {
         }
     }
 
-    /** An estimate of the memory for these frozen weights: 8.25 bits for each 16 that are stored. */
+    /** An estimate of the memory for these frozen weights: for each 16 bits that are stored, 8.25, or 5 with the usual share of 8-bit matrices. */
     public long heldBytes(Map<String, BlobRef> frozen) {
         long stored = BlobRef.totalSize(frozen);
-        return this == NONE ? stored : stored * 33 / 64;
+        return switch (this) {
+            case NONE -> stored;
+            case INT8 -> stored * 33 / 64;
+            case INT4 -> stored * 5 / 16;
+        };
     }
 
     @Override

@@ -1,5 +1,6 @@
 package computer.autonet.ml.tensor;
 
+import static computer.autonet.ml.tensor.WeightFormat.INT8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -28,24 +29,28 @@ class Int8MatrixTest {
                 Stream.of(ScalarKernels.INSTANCE, new VectorKernels()), NativeKernelsTest.library().stream());
     }
 
-    private static FrozenMatrix.RowReader reader(FloatMatrix matrix, int first) {
+    static FrozenMatrix.RowReader reader(FloatMatrix matrix, int first) {
         return (row, target, offset) ->
                 System.arraycopy(matrix.values(), (first + row) * matrix.columns(), target, offset, matrix.columns());
     }
 
     private static FrozenMatrix quantized(FloatMatrix matrix) {
-        ByteBuffer bytes = ByteBuffer.allocateDirect((int) Int8Matrix.byteSize(matrix.rows(), matrix.columns()));
-        Int8Matrix.quantize(matrix.rows(), matrix.columns(), reader(matrix, 0), bytes);
-        return FrozenMatrix.ofInt8(matrix.rows(), matrix.columns(), bytes.flip());
+        return quantized(INT8, matrix);
     }
 
-    private static float[] product(Kernels kernels, FloatMatrix x, FrozenMatrix weight, int threads) {
+    static FrozenMatrix quantized(WeightFormat format, FloatMatrix matrix) {
+        ByteBuffer bytes = ByteBuffer.allocateDirect((int) format.byteSize(matrix.rows(), matrix.columns()));
+        format.quantize(matrix.rows(), matrix.columns(), reader(matrix, 0), bytes);
+        return format.view(matrix.rows(), matrix.columns(), bytes.flip());
+    }
+
+    static float[] product(Kernels kernels, FloatMatrix x, FrozenMatrix weight, int threads) {
         FloatMatrix y = FloatMatrix.zeros(x.rows(), weight.rows());
         weight.project(kernels, x, y, new ParallelLoop(threads));
         return y.values();
     }
 
-    private static FloatMatrix row(float... values) {
+    static FloatMatrix row(float... values) {
         return new FloatMatrix(1, values.length, values);
     }
 
@@ -88,19 +93,6 @@ class Int8MatrixTest {
 
     @ParameterizedTest
     @MethodSource("kernels")
-    void aRowsResultDependsNeitherOnItsBatchNorOnTheThreads(Kernels kernels) {
-        FrozenMatrix weight = quantized(FloatMatrix.uniform(290, 130, 1, random));
-        FloatMatrix x = FloatMatrix.uniform(47, 130, 1, random);
-        float[] expected = product(ScalarKernels.INSTANCE, x, weight, 1);
-        for (int rows : new int[] {1, 2, 7, 33, 47}) {
-            var last = new FloatMatrix(rows, 130, Arrays.copyOfRange(x.values(), (47 - rows) * 130, 47 * 130));
-            assertThat(product(kernels, last, weight, 1 + rows / 2 % 3))
-                    .isEqualTo(Arrays.copyOfRange(expected, (47 - rows) * 290, 47 * 290));
-        }
-    }
-
-    @ParameterizedTest
-    @MethodSource("kernels")
     void aValueThatIsNotFiniteSpoilsOnlyItsOwnResults(Kernels kernels) {
         for (float bad : new float[] {Float.NaN, Float.intBitsToFloat(-1), Float.NEGATIVE_INFINITY}) {
             FrozenMatrix weight = quantized(new FloatMatrix(2, 2, new float[] {127, 0, 1, bad}));
@@ -139,12 +131,11 @@ class Int8MatrixTest {
     void aMatrixThatWasWrittenInPartsWorksFromAnyOffsetOfAMappedFile(Kernels kernels, @TempDir Path folder)
             throws IOException {
         FloatMatrix w = FloatMatrix.uniform(41, 70, 1, random);
-        ByteBuffer bytes =
-                ByteBuffer.allocate(3 + (int) Int8Matrix.byteSize(41, 70)).position(3);
-        Int8Matrix.quantize(32, 70, reader(w, 0), bytes);
-        Int8Matrix.quantize(9, 70, reader(w, 32), bytes);
+        ByteBuffer bytes = ByteBuffer.allocate(3 + (int) INT8.byteSize(41, 70)).position(3);
+        INT8.quantize(32, 70, reader(w, 0), bytes);
+        INT8.quantize(9, 70, reader(w, 32), bytes);
         try (FileChannel file = FileChannel.open(Files.write(folder.resolve("weights"), bytes.array()))) {
-            FrozenMatrix mapped = FrozenMatrix.ofInt8(
+            FrozenMatrix mapped = INT8.view(
                     41,
                     70,
                     file.map(FileChannel.MapMode.READ_ONLY, 0, file.size()).position(3));
@@ -155,10 +146,9 @@ class Int8MatrixTest {
 
     @Test
     void unsuitableBuffersAndOtherUsesThanInferenceAreRefused() {
-        int size = (int) Int8Matrix.byteSize(1, 1);
-        assertThatThrownBy(() -> FrozenMatrix.ofInt8(1, 1, ByteBuffer.allocate(size)))
-                .hasMessageContaining("direct buffer");
-        assertThatThrownBy(() -> FrozenMatrix.ofInt8(1, 1, ByteBuffer.allocateDirect(size - 1)))
+        int size = (int) INT8.byteSize(1, 1);
+        assertThatThrownBy(() -> INT8.view(1, 1, ByteBuffer.allocate(size))).hasMessageContaining("direct buffer");
+        assertThatThrownBy(() -> INT8.view(1, 1, ByteBuffer.allocateDirect(size - 1)))
                 .hasMessageContaining(size + " bytes");
         FrozenMatrix weight = quantized(row(1));
         assertThatThrownBy(() -> new FrozenRows(weight)).hasMessageContaining("only inference");

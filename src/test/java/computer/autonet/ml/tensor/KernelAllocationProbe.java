@@ -32,9 +32,9 @@ final class KernelAllocationProbe {
         // AVX-512's kernels compile for any width, though their results then mean nothing.
         measure("fourByTwo", () -> VectorFewRowsKernels.fourByTwo(DEPTH, a, 0, words, words, c));
         measure("tallTile", () -> VectorTallTile.multiplyAdd(DEPTH, a, b, c, 0, LENGTH));
-        var int8 = new VectorInt8Inputs(a, b);
+        var int8 = new VectorRoundedInputs(a, b);
         measure("int8Row", () -> int8.sumRow(0, words, c));
-        measure("int8Widen", () -> VectorInt8Inputs.widen(words, c));
+        measure("int8Widen", () -> VectorRoundedInputs.widen(words, c));
         measure("int8Scale", () -> int8.addScaled(0, 8, words, a, c));
         measure("pack", () -> kernels.pack(matrix, c));
         measure("exp", () -> kernels.exp(c, 0, LENGTH));

@@ -3,6 +3,7 @@ package computer.autonet.ml.tensor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -33,6 +34,19 @@ class NativeKernelsTest {
     @Test
     void nativeKernelsGiveTheScalarBitsOnRandomShapes() {
         assertThat(RandomTrials.differences(assumeLibrary(), 300, 3_000)).isEmpty();
+    }
+
+    /** The kernels with and without VNNI have the same bits, so tests on other threads do not notice the switch. */
+    @Test
+    void processorsWithoutVnniGiveTheScalarBits() {
+        Kernels kernels = assumeLibrary();
+        assumeTrue(kernels.vectorBits() > 128, "VNNI exists only on x86-64");
+        try {
+            assertThat(NativeCalls.chooseVnni(false)).isFalse();
+            assertThat(RandomTrials.differences(kernels, 60, 300)).isEmpty();
+        } finally {
+            NativeCalls.chooseVnni(true);
+        }
     }
 
     @Test
@@ -107,13 +121,13 @@ class NativeKernelsTest {
             refused(() -> kernels.operand(bad).multiplyAdd(square, square, ParallelLoop.SERIAL));
             refused(() -> kernels.operand(square).multiplyAdd(bad, square, ParallelLoop.SERIAL));
             refused(() -> kernels.operand(square).multiplyAdd(square, bad, ParallelLoop.SERIAL));
-            refused(() -> kernels.roundInputs(bad));
-            refused(() -> kernels.roundInputs(square).multiplyAdd(int8, 0, bad));
+            refused(() -> kernels.roundInputs(WeightFormat.INT8, bad));
+            refused(() -> kernels.roundInputs(WeightFormat.INT8, square).multiplyAdd(int8, 0, bad));
             refused(() -> kernels.softmax(bad, false, 1));
         }
         refused(() -> kernels.softmax(square.block(0, 0, 8, 7), true, 1));
-        refused(() -> kernels.roundInputs(square).multiplyAdd(int8, 1, square));
-        refused(() -> kernels.roundInputs(new MatrixView(fits, 0, 64, 1, 1, 1)));
+        refused(() -> kernels.roundInputs(WeightFormat.INT8, square).multiplyAdd(int8, 1, square));
+        refused(() -> kernels.roundInputs(WeightFormat.INT8, new MatrixView(fits, 0, 64, 1, 1, 1)));
         refused(() -> kernels.exp(small, 0, 64));
         refused(() -> kernels.max(fits, -1, 64));
         refused(() -> kernels.shiftAndScale(small, 0, 64, 0, 1));

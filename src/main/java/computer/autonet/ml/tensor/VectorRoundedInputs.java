@@ -1,11 +1,11 @@
 package computer.autonet.ml.tensor;
 
-import static computer.autonet.ml.tensor.Int8Matrix.BLOCK_ROWS;
 import static computer.autonet.ml.tensor.Int8Matrix.GROUP;
 import static computer.autonet.ml.tensor.VectorKernels.FLOAT;
 import static computer.autonet.ml.tensor.VectorKernels.INT;
 import static computer.autonet.ml.tensor.VectorKernels.LANES;
 import static computer.autonet.ml.tensor.VectorKernels.SPECIES;
+import static computer.autonet.ml.tensor.WeightFormat.BLOCK_ROWS;
 import static jdk.incubator.vector.VectorOperators.LSHL;
 import static jdk.incubator.vector.VectorOperators.LSHR;
 import static jdk.incubator.vector.VectorOperators.XOR;
@@ -17,61 +17,71 @@ import jdk.incubator.vector.IntVector;
 import jdk.incubator.vector.VectorSpecies;
 
 /**
- * {@link ScalarInt8Inputs} on the Vector API, which has no integer multiply-add. The sums are taken in floats, where they are exact
- * too. A word of weights has two rows, so the buffers hold a block's even rows and then its odd ones.
+ * {@link ScalarRoundedInputs} on the Vector API, which has no integer multiply-add. The sums are taken in floats, where they are exact
+ * too. A word of weights has two rows, so the buffers hold the rows of the words' low parts, and then those of their high parts.
  */
-record VectorInt8Inputs(float[] levels, float[] scales) implements Int8Inputs {
-    private static final int LINE_WORDS = Int8Matrix.LINE / Integer.BYTES;
+record VectorRoundedInputs(float[] levels, float[] scales) implements RoundedInputs {
+    private static final int LINE_WORDS = QuantizedMatrix.LINE / Integer.BYTES;
     private static final VectorSpecies<Integer> INTS = IntVector.SPECIES_PREFERRED;
     private static final PageKernel PRODUCT = new VectorPageKernel();
 
     /** The XOR of a signed byte with the bits of this value gives their sum as a float. */
     private static final float BIAS = 0x1p23f + 128;
 
-    static Int8Inputs of(MatrixView x) {
-        ScalarInt8Inputs rounded = ScalarInt8Inputs.of(x);
+    static RoundedInputs of(WeightFormat format, MatrixView x) {
+        ScalarRoundedInputs rounded = ScalarRoundedInputs.of(format, x);
         if (LANES > LINE_WORDS) {
             return rounded;
         }
         // The page kernel reads whole tiles.
-        float[] levels = new float[rounded.levels().length + PageKernel.ROWS * GROUP];
+        float[] levels = new float[rounded.levels().length + PageKernel.ROWS * format.group];
         for (int i = 0; i < rounded.levels().length; i++) {
             levels[i] = rounded.levels()[i];
         }
-        return new VectorInt8Inputs(levels, rounded.scales());
+        return new VectorRoundedInputs(levels, rounded.scales());
     }
 
     @Override
-    public void multiplyAdd(Int8Matrix weight, int firstBlock, MatrixView c) {
+    public void multiplyAdd(QuantizedMatrix weight, int firstBlock, MatrixView c) {
         int rows = c.rows();
+        int group = weight.format().group;
+        boolean int4 = weight.format() == WeightFormat.INT4;
         IntBuffer source =
                 weight.bytes().asIntBuffer().position(weight.offset(firstBlock * BLOCK_ROWS, 0) / Integer.BYTES);
-        int[] words = new int[Int8Matrix.GROUP_BYTES / Integer.BYTES];
-        float[] panel = new float[rows == 1 ? 0 : GROUP * BLOCK_ROWS];
+        int[] words = new int[weight.format().groupBytes / Integer.BYTES];
+        float[] panel = new float[group * BLOCK_ROWS];
         float[] sums = new float[Gemm.ceilDiv(rows, PageKernel.ROWS) * PageKernel.ROWS * BLOCK_ROWS];
         float[] results = new float[rows * BLOCK_ROWS];
         for (int column = 0; column < c.columns(); column += BLOCK_ROWS) {
             MatrixView block = c.block(0, column, rows, Math.min(BLOCK_ROWS, c.columns() - column));
-            swap(block, results);
+            swap(weight, block, results);
             for (int input = 0; input < scales.length; input += rows) {
                 source.get(words);
-                if (rows == 1) {
-                    sumRow(input * GROUP, words, sums);
+                if (rows == 1 && int4) {
+                    VectorInt4Levels.widen(words, panel);
+                    VectorInt4Levels.sumRow(levels, input * group, panel, sums);
+                } else if (rows == 1) {
+                    sumRow(input * group, words, sums);
                 } else {
-                    widen(words, panel);
+                    if (int4) {
+                        VectorInt4Levels.widen(words, panel);
+                    } else {
+                        widen(words, panel);
+                    }
                     Arrays.fill(sums, 0);
-                    PRODUCT.multiplyRows(rows, GROUP, levels, input * GROUP, GROUP, panel, 0, sums, 0, BLOCK_ROWS);
+                    PRODUCT.multiplyRows(rows, group, levels, input * group, group, panel, 0, sums, 0, BLOCK_ROWS);
                 }
                 addScaled(input, rows, words, sums, results);
             }
-            swap(block, results);
+            swap(weight, block, results);
         }
     }
 
-    private static void swap(MatrixView block, float[] buffer) {
+    private static void swap(QuantizedMatrix weight, MatrixView block, float[] buffer) {
         for (int i = 0; i < block.rows(); i++) {
             for (int j = 0; j < block.columns(); j++) {
-                int index = i * BLOCK_ROWS + j % 2 * LINE_WORDS + j / 2;
+                int half = weight.scaleIndex(j);
+                int index = i * BLOCK_ROWS + half % 2 * LINE_WORDS + half / 2;
                 float value = buffer[index];
                 buffer[index] = block.values()[block.index(i, j)];
                 block.values()[block.index(i, j)] = value;

@@ -1,10 +1,10 @@
 package computer.autonet.ml.tensor;
 
-import static computer.autonet.ml.tensor.Int8Inputs.MAX_ROWS;
-import static computer.autonet.ml.tensor.Int8Matrix.BLOCK_ROWS;
+import static computer.autonet.ml.tensor.RoundedInputs.MAX_ROWS;
+import static computer.autonet.ml.tensor.WeightFormat.BLOCK_ROWS;
 
-/** The transpose of an {@link Int8Matrix} as a right operand (KERNEL-16). It divides a product into tasks for the threads. */
-record Int8Product(Kernels kernels, Int8Matrix weight) implements RightOperand {
+/** The transpose of a {@link QuantizedMatrix} as a right operand (KERNEL-16, KERNEL-17). It divides a product into tasks for the threads. */
+record QuantizedProduct(Kernels kernels, QuantizedMatrix weight) implements RightOperand {
     /** Short tasks keep all threads busy to the end. */
     private static final int TASK_BLOCKS = 4;
 
@@ -14,9 +14,12 @@ record Int8Product(Kernels kernels, Int8Matrix weight) implements RightOperand {
     @Override
     public void multiplyAdd(MatrixView a, MatrixView c, ParallelLoop loop) {
         RightOperand.checkShapes(a, weight.columns(), weight.rows(), c);
-        var inputs = new Int8Inputs[Gemm.ceilDiv(a.rows(), MAX_ROWS)];
+        var inputs = new RoundedInputs[Gemm.ceilDiv(a.rows(), MAX_ROWS)];
         long values = (long) a.rows() * a.columns();
-        loop.runEach(inputs.length, values, i -> inputs[i] = kernels.roundInputs(chunk(a, i, 0, a.columns())));
+        loop.runEach(
+                inputs.length,
+                values,
+                i -> inputs[i] = kernels.roundInputs(weight.format(), chunk(a, i, 0, a.columns())));
         int blocks = Gemm.ceilDiv(weight.rows(), BLOCK_ROWS);
         int limit = a.rows() == 1 ? ONE_ROW_TASK_BLOCKS : TASK_BLOCKS;
         int parts = Math.min(blocks, Gemm.ceilDiv(blocks, limit * loop.threads()) * loop.threads());
