@@ -317,12 +317,16 @@ public final class BatchJournal implements AutoCloseable {
     }
 
     List<RowResult> results(Bought piece) {
+        return answeredRows(piece).stream().map(RowResult::of).toList();
+    }
+
+    List<Pieces.Row> answeredRows(Bought piece) {
         ByteBuffer in = body(piece.position);
-        List<RowResult> results = new ArrayList<>();
+        List<Pieces.Row> rows = new ArrayList<>();
         while (in.hasRemaining()) {
-            results.add(RowResult.of(new Pieces.Row(RecordBytes.text(in), Bytes.of(RecordBytes.bytes(in)))));
+            rows.add(new Pieces.Row(RecordBytes.text(in), Bytes.of(RecordBytes.bytes(in))));
         }
-        return results;
+        return rows;
     }
 
     synchronized Optional<RowFailedException> firstInvalid() {

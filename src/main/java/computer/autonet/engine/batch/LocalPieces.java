@@ -1,9 +1,11 @@
 package computer.autonet.engine.batch;
 
+import computer.autonet.base.Bytes;
 import computer.autonet.base.CodedException;
 import computer.autonet.base.Hash;
 import computer.autonet.engine.market.AnswerExaminer;
 import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.market.Pieces;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.Interruptibly;
 import java.util.ArrayDeque;
@@ -26,7 +28,7 @@ import java.util.function.UnaryOperator;
 
 /** Computes pieces on this machine. It loads the function on first use. Thread-safe. */
 public final class LocalPieces implements AutoCloseable {
-    /** What a correct provider answers: an output with this hash and these units, or a decline for {@code invalid}. */
+    /** What a provider must have answered: an output with this hash and these units, or a decline for {@code invalid}. */
     record Expected(Hash output, int units, Optional<CodedException> invalid) {
         Optional<String> fault(BatchJournal.Bought piece) {
             if (invalid.isPresent()) {
@@ -81,23 +83,48 @@ public final class LocalPieces implements AutoCloseable {
         return model;
     }
 
-    /** Cancelling the result stops the computation. */
-    CompletableFuture<Expected> expect(RowRange range) {
-        return submit(cancelled -> {
-            try {
-                MarketModel.Output output = answer(range, cancelled);
-                return new Expected(Hash.digest(output.bytes().toArray()), output.units(), Optional.empty());
-            } catch (MarketModel.InvalidRequestException e) {
-                if (!AnswerExaminer.REQUEST_FAULTS.contains(e.code())) {
-                    throw e;
-                }
-                return new Expected(Hash.digest(""), 0, Optional.of(e));
+    /** Whether the function is loaded, and its checks wait for the provider's answer. */
+    boolean checksInOnePass() {
+        return model.isDone()
+                && !model.isCompletedExceptionally()
+                && model.join().checksInOnePass();
+    }
+
+    /**
+     * Cancelling the result stops the computation.
+     *
+     * @param claimed the provider's results, or none if it has declined; awaited only if the function {@link #checksInOnePass}
+     */
+    CompletableFuture<Expected> expect(RowRange range, CompletionStage<Supplier<List<Pieces.Row>>> claimed) {
+        var result = new CompletableFuture<Expected>();
+        var unused = load().whenComplete((loaded, failure) -> {
+            if (checksInOnePass()) {
+                claimed.thenAccept(results -> submit(
+                        result, cancelled -> expected(range, Optional.of(Pieces.answer(results.get())), cancelled)));
+            } else {
+                submit(result, cancelled -> expected(range, Optional.empty(), cancelled));
             }
         });
+        return result;
+    }
+
+    private Expected expected(RowRange range, Optional<Bytes> claimed, BooleanSupplier cancelled) {
+        try {
+            MarketModel.Output output = answer(range, claimed, cancelled);
+            return new Expected(Hash.digest(output.bytes().toArray()), output.units(), Optional.empty());
+        } catch (MarketModel.InvalidRequestException e) {
+            if (!AnswerExaminer.REQUEST_FAULTS.contains(e.code())) {
+                throw e;
+            }
+            return new Expected(Hash.digest(""), 0, Optional.of(e));
+        }
     }
 
     public CompletableFuture<MarketModel.Output> compute(RowRange range) {
-        return submit(cancelled -> answer(range, cancelled));
+        wanted.complete(true);
+        var result = new CompletableFuture<MarketModel.Output>();
+        submit(result, cancelled -> answer(range, Optional.empty(), cancelled));
+        return result;
     }
 
     /** The results of all rows. The next piece is always under way, so that a batch never drains. Each goes to the cache at once. */
@@ -124,20 +151,21 @@ public final class LocalPieces implements AutoCloseable {
         });
     }
 
-    private <T> CompletableFuture<T> submit(Function<BooleanSupplier, T> work) {
-        wanted.complete(true);
-        var result = new CompletableFuture<T>();
-        return result.completeAsync(() -> work.apply(() -> closed || result.isDone()), pool);
+    private <T> void submit(CompletableFuture<T> result, Function<BooleanSupplier, T> work) {
+        var unused = result.completeAsync(() -> work.apply(() -> closed || result.isDone()), pool);
     }
 
-    private MarketModel.Output answer(RowRange range, BooleanSupplier cancelled) {
+    private MarketModel.Output answer(RowRange range, Optional<Bytes> claimed, BooleanSupplier cancelled) {
         MarketModel loaded = model.join();
         Supplier<MarketModel.Output> work = () -> {
             if (cancelled.getAsBoolean()) {
                 throw new CancellationException();
             }
-            return loaded.forBuyer("local")
-                    .answer(rows.request(range, format), Math.toIntExact(rows.units(range)), cancelled);
+            MarketModel own = loaded.forBuyer("local");
+            Bytes request = rows.request(range, format);
+            int units = Math.toIntExact(rows.units(range));
+            return claimed.map(answer -> own.recompute(request, units, answer, cancelled))
+                    .orElseGet(() -> own.answer(request, units, cancelled));
         };
         if (loaded.batches()) {
             return work.get();

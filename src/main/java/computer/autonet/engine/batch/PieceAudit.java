@@ -3,18 +3,27 @@ package computer.autonet.engine.batch;
 import computer.autonet.base.CodedException;
 import computer.autonet.base.Hash;
 import computer.autonet.client.RefusedException;
+import computer.autonet.port.market.Pieces;
 import computer.autonet.protocol.process.Code;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** Recomputes a job's sample, challenges false answers and bans their providers (BATCH-05, BATCH-06). Runs on the job's loop. */
 final class PieceAudit {
-    /** A recomputation. It starts when its piece is sent, so that little is left to check after the last answer. */
-    record Started(PieceChecks.Check check, CompletableFuture<LocalPieces.Expected> expected) {}
+    /**
+     * A recomputation. It starts when its piece is sent, so that little is left to check after the last answer. One that takes a
+     * single pass over the {@code claimed} results waits for them.
+     */
+    record Started(
+            PieceChecks.Check check,
+            CompletableFuture<Supplier<List<Pieces.Row>>> claimed,
+            CompletableFuture<LocalPieces.Expected> expected) {}
 
     private final PieceBuyer.Job job;
     private final PieceMarket market;
@@ -62,13 +71,20 @@ final class PieceAudit {
     }
 
     private Started start(Hash provider, RowRange rows) {
+        var claimed = new CompletableFuture<Supplier<List<Pieces.Row>>>();
+        long sent = job.clock().getAsLong();
+        CompletableFuture<Long> answered =
+                claimed.thenApply(results -> job.clock().getAsLong());
         var started = new Started(
-                checks.begin(provider, job.rows().units(rows)), job.local().expect(rows));
-        long begun = job.clock().getAsLong();
+                checks.begin(provider, job.rows().units(rows)),
+                claimed,
+                job.local().expect(rows, claimed));
         loop.when(
                 started.expected,
                 result -> checks.computed(
-                        started.check.units(), begun, job.clock().getAsLong()),
+                        started.check.units(),
+                        job.local().checksInOnePass() ? answered.getNow(sent) : sent,
+                        job.clock().getAsLong()),
                 failure -> {});
         return started;
     }
@@ -101,6 +117,7 @@ final class PieceAudit {
         known.add(provider);
         await(
                 sampled.orElseGet(() -> start(provider, piece.sent().rows())),
+                () -> job.journal().answeredRows(piece),
                 expected -> expected.fault(piece)
                         .ifPresentOrElse(found -> reject(provider, piece.request(), "ANSWER_FALSE", found), () -> {
                             job.journal().addChecked(piece.request());
@@ -135,6 +152,7 @@ final class PieceAudit {
         }
         await(
                 start(piece.provider(), piece.rows()),
+                List::of,
                 expected -> expected.invalid()
                         .ifPresentOrElse(
                                 error -> {
@@ -146,7 +164,12 @@ final class PieceAudit {
                 otherwise);
     }
 
-    private void await(Started started, Consumer<LocalPieces.Expected> verdict, Runnable unchecked) {
+    private void await(
+            Started started,
+            Supplier<List<Pieces.Row>> claimed,
+            Consumer<LocalPieces.Expected> verdict,
+            Runnable unchecked) {
+        started.claimed.complete(claimed);
         awaited++;
         Runnable end = () -> {
             awaited--;

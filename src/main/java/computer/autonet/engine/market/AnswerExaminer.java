@@ -1,6 +1,7 @@
 package computer.autonet.engine.market;
 
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Causes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.market.LoggedRequest;
@@ -18,8 +19,10 @@ import computer.autonet.protocol.market.RequestSecret;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 
-/** Recomputes a challenged answer and compares the bytes (MARKET-08). A generation that exceeds {@code limit} fails. */
+/** Recomputes a challenged answer and compares the bytes (MARKET-08). It gives up when the download and the computation exceed {@code limit}. */
 public record AnswerExaminer(NetworkClient client, PublishedModels models, Duration limit)
         implements ChallengeExaminer {
     /** The declines that prove a request invalid. Any other, such as MODEL_UNSUPPORTED, shows only a limit of this release. */
@@ -36,7 +39,19 @@ public record AnswerExaminer(NetworkClient client, PublishedModels models, Durat
         } catch (MarketModel.InvalidRequestException e) {
             return Optional.of(Examination.of(
                     ChallengeOutcome.UNDECIDED, "this release cannot compute the answer (" + e.getMessage() + ")"));
+        } catch (RuntimeException e) {
+            if (!(Causes.of(e) instanceof CancellationException late)) {
+                throw e;
+            }
+            // A second look would take as long, and end after the time to vote.
+            return Optional.of(Examination.of(
+                    ChallengeOutcome.UNDECIDED, "this machine ran out of time (" + late.getMessage() + ")"));
         }
+    }
+
+    @Override
+    public Optional<Examination> examine(ProcessId subject, Challenge challenge, Duration time) {
+        return new AnswerExaminer(client, models, time.compareTo(limit) < 0 ? time : limit).examine(subject, challenge);
     }
 
     /**
@@ -82,12 +97,12 @@ public record AnswerExaminer(NetworkClient client, PublishedModels models, Durat
         long end = client.timer().millis() + limit.toMillis();
         try {
             PublishedModels.requireKnownFormat(request.state(), input.get());
-            MarketModel.Output expected = models.answer(
+            BooleanSupplier late = () -> client.timer().millis() > end;
+            MarketModel.Output expected = models.use(
                     market,
                     request.state().round(),
-                    input.get(),
-                    request.state().units(),
-                    () -> client.timer().millis() > end);
+                    late,
+                    model -> model.recompute(input.get(), request.state().units(), output.get(), late));
             if (!expected.bytes().equals(output.get())) {
                 return Optional.of("the model gives another answer");
             }

@@ -28,8 +28,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
@@ -79,7 +82,12 @@ public final class PublishedModels implements AutoCloseable {
 
     /** Loads a model if necessary, and keeps it open during {@code action}. */
     <R> R use(MarketClient market, int round, Function<MarketModel, R> action) {
-        MarketModel model = lockOpen(market, round);
+        return use(market, round, () -> false, action);
+    }
+
+    /** The same, but throws {@link CancellationException} if it is {@code late} before a function is loaded. */
+    <R> R use(MarketClient market, int round, BooleanSupplier late, Function<MarketModel, R> action) {
+        MarketModel model = lockOpen(market, round, late);
         try {
             if (model.batches()) {
                 return action.apply(model);
@@ -94,15 +102,15 @@ public final class PublishedModels implements AutoCloseable {
 
     /** Returns with the read lock held. */
     @SuppressWarnings("LockNotBeforeTry")
-    private MarketModel lockOpen(MarketClient market, int round) {
+    private MarketModel lockOpen(MarketClient market, int round, BooleanSupplier late) {
         var key = new ModelKey(market.id(), round);
-        lock.readLock().lock();
+        acquire(lock.readLock(), late);
         MarketModel model = open.get(key);
         if (model != null) {
             return model;
         }
         lock.readLock().unlock();
-        lock.writeLock().lock();
+        acquire(lock.writeLock(), late);
         try {
             model = open.get(key);
             if (model == null) {
@@ -111,7 +119,7 @@ public final class PublishedModels implements AutoCloseable {
                     eldest.next().close();
                     eldest.remove();
                 }
-                model = load(market, round);
+                model = load(market, round, late);
                 open.put(key, model);
             }
             lock.readLock().lock();
@@ -121,7 +129,25 @@ public final class PublishedModels implements AutoCloseable {
         }
     }
 
-    private MarketModel load(MarketClient market, int round) {
+    /** Another thread may hold the lock for a whole download. */
+    private static void acquire(Lock wanted, BooleanSupplier late) {
+        try {
+            while (!wanted.tryLock(1, TimeUnit.SECONDS)) {
+                requireTime(late);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("interrupted");
+        }
+    }
+
+    private static void requireTime(BooleanSupplier late) {
+        if (late.getAsBoolean()) {
+            throw new CancellationException("the model was not loaded in time");
+        }
+    }
+
+    private MarketModel load(MarketClient market, int round, BooleanSupplier late) {
         NetworkClient client = market.client();
         Optional<SoldFunction> function = market.terms().function();
         if (function.isEmpty()) {
@@ -131,13 +157,20 @@ public final class PublishedModels implements AutoCloseable {
             throw unpublished(round);
         }
         byte[] description = market.await(client.getBlob(function.get().description(), MarketFunction.MAX_BYTES));
-        return FunctionLoader.load(MarketFunction.parse(description), loader, files(client, market::await), client);
+        MarketFunction sold = MarketFunction.parse(description);
+        BlobSource network = files(client, market::await);
+        return FunctionLoader.load(
+                sold,
+                loader,
+                sold.cached(blob -> {
+                    requireTime(late);
+                    return network.read(blob);
+                }),
+                client);
     }
 
     private static BlobSource files(NetworkClient client, Function<CompletionStage<byte[]>, byte[]> await) {
-        BlobSource network =
-                blob -> CompletableFuture.completedFuture(await.apply(client.getBlob(blob.id(), blob.size())));
-        return network.cached();
+        return blob -> CompletableFuture.completedFuture(await.apply(client.getBlob(blob.id(), blob.size())));
     }
 
     private static MarketModel.InvalidRequestException unpublished(int round) {
@@ -187,7 +220,10 @@ public final class PublishedModels implements AutoCloseable {
                 cipher.download(client, project.models().get(round - 1), Parameters.size(Parameters.MAX_COUNT)));
         ModelDefinition definition = ModelDefinition.of(project.terms().recipe());
         if (!cipher.encrypts() || !(definition instanceof ModelManifest manifest)) {
-            return loader.load(definition, Parameters.decode(parameters), files(client, await));
+            return loader.load(
+                    definition,
+                    Parameters.decode(parameters),
+                    files(client, await).cached());
         }
         // Open models share weights by their ids, so a stranger's function could otherwise name the decrypted ones.
         Map<BlobRef, BlobRef> stored = new HashMap<>();

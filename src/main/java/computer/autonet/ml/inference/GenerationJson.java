@@ -46,6 +46,7 @@ public final class GenerationJson {
      *
      * @param scores whether it asks for the log probabilities of its prompt, instead of a continuation
      * @param grammar not yet compiled
+     * @param expected the tokens of a reply that is being checked
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Call(
@@ -53,7 +54,12 @@ public final class GenerationJson {
             GenerationSettings settings,
             boolean listsTokens,
             boolean scores,
-            Optional<JsonNode> grammar) {}
+            Optional<JsonNode> grammar,
+            Optional<int[]> expected) {
+        Call expecting(int[] reply) {
+            return new Call(prompt, settings, listsTokens, scores, grammar, Optional.of(reply));
+        }
+    }
 
     private GenerationJson() {}
 
@@ -155,7 +161,8 @@ public final class GenerationJson {
                 settings,
                 scores || request.has("logprobs"),
                 scores,
-                Optional.ofNullable(request.get("grammar")));
+                Optional.ofNullable(request.get("grammar")),
+                Optional.empty());
     }
 
     private static int[] prompt(JsonNode request, PromptTokenizer model) {

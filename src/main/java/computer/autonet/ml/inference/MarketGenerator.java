@@ -11,11 +11,13 @@ import computer.autonet.port.language.GeneratedText;
 import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.GenerationException;
 import computer.autonet.port.language.TextGenerator;
+import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.Pieces;
 import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.SavedModel;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -31,6 +33,7 @@ import java.util.function.BooleanSupplier;
 /** Answers requests for text. A unit is one token of the prompt or the completion. */
 public final class MarketGenerator implements MarketModel {
     private static final int BYTES_PER_TOKEN = 16;
+    private static final String IDS = "ids";
 
     /** Bounds the memory of a piece's grammars. Rows beyond this {@link ReplyGrammar#size} wait until the earlier ones have ended. */
     private static final long MAX_COMPILED_SIZE = 2_000_000;
@@ -44,7 +47,11 @@ public final class MarketGenerator implements MarketModel {
     /** Whether it answers the requests of LLAMA-21. */
     private final boolean extended;
 
-    private MarketGenerator(TextGenerator generator, boolean extended) {
+    /** Whether every reply has its token ids (LLAMA-22). */
+    private final boolean listsIds;
+
+    private MarketGenerator(TextGenerator generator, boolean extended, boolean listsIds) {
+        this.listsIds = listsIds;
         this.generator = generator;
         this.extended = extended;
     }
@@ -53,12 +60,15 @@ public final class MarketGenerator implements MarketModel {
         var plain = new SavedModel(
                 GenerationJson.plain(model.manifest()), model.frozen(), model.preprocessing(), model.parameters());
         return new MarketGenerator(
-                LanguageModels.open(plain, threads, origin), GenerationJson.isExtended(model.manifest()));
+                LanguageModels.open(plain, threads, origin),
+                GenerationJson.isExtended(model.manifest()),
+                MarketFunction.Model.travelsPacked(model.manifest()));
     }
 
     /** Takes over an open language model, and answers as its {@link GenerationJson#extended} function does. */
     public static MarketModel extended(MarketModel model) {
-        return new MarketGenerator(((MarketGenerator) model).generator, true);
+        var plain = (MarketGenerator) model;
+        return new MarketGenerator(plain.generator, true, plain.listsIds);
     }
 
     @Override
@@ -68,16 +78,30 @@ public final class MarketGenerator implements MarketModel {
 
     @Override
     public MarketModel forBuyer(String buyer) {
-        return new MarketGenerator(generator.withPrefixCache(buyer), extended);
+        return new MarketGenerator(generator.withPrefixCache(buyer), extended, listsIds);
+    }
+
+    @Override
+    public boolean checksInOnePass() {
+        return listsIds;
     }
 
     @Override
     public Output answer(Bytes request, int maxUnits, BooleanSupplier cancelled) {
+        return answer(request, maxUnits, Optional.empty(), cancelled);
+    }
+
+    @Override
+    public Output recompute(Bytes request, int maxUnits, Bytes claimed, BooleanSupplier cancelled) {
+        return answer(request, maxUnits, Optional.of(claimed), cancelled);
+    }
+
+    private Output answer(Bytes request, int maxUnits, Optional<Bytes> claimed, BooleanSupplier cancelled) {
         try {
             if (Pieces.isPiece(request)) {
-                return answerPiece(Pieces.rows(request, Pieces.MAX_PROMPTS), maxUnits, cancelled);
+                return answerPiece(Pieces.rows(request, Pieces.MAX_PROMPTS), maxUnits, claimed, cancelled);
             }
-            Call call = GenerationJson.parse(request, generator, extended);
+            Call call = expecting(GenerationJson.parse(request, generator, extended), claimed);
             Pieces.requireUnits(maxUnits(call), maxUnits);
             return Optional.ofNullable(
                             compute(new TreeMap<>(Map.of(0, call)), cancelled).get(0))
@@ -92,12 +116,19 @@ public final class MarketGenerator implements MarketModel {
     }
 
     /** FUNC-03: a row is a request of its own. An invalid one costs a unit. */
-    private Output answerPiece(List<Bytes> rows, int maxUnits, BooleanSupplier cancelled) {
+    private Output answerPiece(List<Bytes> rows, int maxUnits, Optional<Bytes> claimed, BooleanSupplier cancelled) {
+        Optional<List<Pieces.Row>> claimedRows = claimed.map(answer -> Pieces.results(answer, rows.size())
+                .orElseGet(() -> Collections.nCopies(rows.size(), Pieces.Row.of(Bytes.EMPTY))));
         SortedMap<Integer, Call> calls = new TreeMap<>();
         Map<Integer, String> errors = new HashMap<>();
         for (int i = 0; i < rows.size(); i++) {
             try {
-                calls.put(i, checked(rows.get(i)));
+                int row = i;
+                calls.put(
+                        i,
+                        expecting(
+                                checked(rows.get(i)),
+                                claimedRows.map(all -> all.get(row).bytes())));
             } catch (GenerationException | InvalidRequestException e) {
                 if (!ROW_FAULTS.contains(e.code())) {
                     throw e;
@@ -123,6 +154,22 @@ public final class MarketGenerator implements MarketModel {
             units += output == null ? 1 : output.units();
         }
         return new Output(Pieces.answer(results), units);
+    }
+
+    /**
+     * LLAMA-22: a generation that stops at a token other than the claimed one lists that token, and so never has the claimed bytes.
+     * A reply that lists no tokens must be generated.
+     */
+    private Call expecting(Call call, Optional<Bytes> claimed) {
+        return claimed.filter(reply -> call.listsTokens() || listsIds)
+                .map(MarketJson::read)
+                .map(reply -> call.listsTokens()
+                        ? reply.path("tokens").valueStream().map(token -> token.path("id"))
+                        : reply.path(IDS).valueStream())
+                .map(ids -> call.expecting(ids.limit(generator.contextLength())
+                        .mapToInt(id -> id.asInt(-1))
+                        .toArray()))
+                .orElse(call);
     }
 
     private Call checked(Bytes row) {
@@ -184,7 +231,7 @@ public final class MarketGenerator implements MarketModel {
             }
             batch.add(row);
             prompts.add(new TextGenerator.Prompt(
-                    call.prompt(), call.settings(), grammar.map(ReplyGrammar::toBoundedGrammar)));
+                    call.prompt(), call.settings(), grammar.map(ReplyGrammar::toBoundedGrammar), call.expected()));
         }
         Iterator<GeneratedText> texts =
                 generator.generateAll(prompts, cancelled).iterator();
@@ -217,6 +264,8 @@ public final class MarketGenerator implements MarketModel {
                 .put("completion_tokens", completionTokens);
         if (call.listsTokens()) {
             addTokens(result, answer.putArray("tokens"));
+        } else if (listsIds) {
+            result.tokens().stream().mapToInt(GeneratedToken::id).forEach(answer.putArray(IDS)::add);
         }
         return new Output(MarketJson.write(answer), call.prompt().length + completionTokens);
     }

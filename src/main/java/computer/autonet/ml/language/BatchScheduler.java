@@ -29,7 +29,7 @@ final class BatchScheduler {
     static final int SHARED_PREFILL_TOKENS = 32;
 
     /** Each scored token has a row of logits. */
-    private static final int MAX_SCORED_TOKENS = 64;
+    static final int MAX_SCORED_TOKENS = 64;
 
     /** How many smaller tasks may pass the first one that waits for memory. */
     static final int MAX_OVERTAKES = 16;

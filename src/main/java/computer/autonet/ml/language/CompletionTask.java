@@ -7,6 +7,7 @@ import computer.autonet.port.language.OutputGrammar;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Continues a prompt, one token for each row of logits (LLAMA-05). */
 final class CompletionTask extends DecodingTask {
@@ -15,7 +16,10 @@ final class CompletionTask extends DecodingTask {
     private final Optional<GrammarConstraint> constraint;
     private final IntFunction<byte[]> tokenBytes;
     private final Set<Integer> endTokens;
-    private int remaining;
+    private final int promptTokens;
+    private final int limit;
+    private int chosen;
+    private int @Nullable [] expected;
     private volatile Finish finish = Finish.CANCELLED;
 
     CompletionTask(
@@ -29,19 +33,37 @@ final class CompletionTask extends DecodingTask {
         super(prompt.clone(), cacheOwner);
         this.sampler = new TokenSampler(settings, prompt);
         this.text = new StreamedText(settings.stop());
-        this.remaining = limit;
+        this.promptTokens = prompt.length;
+        this.limit = limit;
         this.constraint = constraint;
         this.tokenBytes = constraint.isPresent() ? constraint.get()::bytes : tokenBytes;
         this.endTokens = endTokens;
     }
 
+    /** Checks a claimed reply (LLAMA-22), whose tokens must be in the vocabulary. Call it before the task is scheduled. */
+    void expect(int[] reply) {
+        expected = reply;
+        readAhead(reply);
+    }
+
+    /** Stays one step ahead, so that a long false reply takes no more memory than the true one. */
+    private void readAhead(int[] reply) {
+        int end = Math.min(Math.min(reply.length, limit - 1), chosen + BatchScheduler.MAX_SCORED_TOKENS - 1);
+        for (int next = tokens().length - promptTokens; next < end; next++) {
+            append(reply[next]);
+        }
+    }
+
     @Override
     int firstWanted() {
-        return tokens().length - 1;
+        return promptTokens - 1 + chosen;
     }
 
     @Override
     void accept(float[] logits) {
+        if (hasEnded()) {
+            return;
+        }
         try {
             constraint.ifPresent(grammar -> grammar.mask(logits));
         } catch (OutputGrammar.LimitException e) {
@@ -51,14 +73,17 @@ final class CompletionTask extends DecodingTask {
         TokenSampler.Choice choice = sampler.next(logits);
         boolean complete = constraint.isPresent() && constraint.get().advance(choice.id());
         boolean endToken = endTokens.contains(choice.id());
-        remaining--;
-        boolean last = endToken || complete || remaining == 0;
+        boolean differs = expected != null && (chosen == expected.length || expected[chosen] != choice.id());
+        chosen++;
+        boolean last = endToken || complete || differs || chosen == limit;
         String added = text.append(endToken ? new byte[0] : tokenBytes.apply(choice.id()), last);
         emit(new GeneratedToken(choice.id(), added, choice.logprob(), choice.top()));
         if (text.stopped() || complete) {
             end(Finish.STOP);
         } else if (last) {
             end(endToken ? Finish.END : Finish.LENGTH);
+        } else if (expected != null) {
+            readAhead(expected);
         } else {
             append(choice.id());
         }

@@ -55,7 +55,7 @@ abstract sealed class DecodingTask permits CompletionTask, ScoringTask {
 
     /** Keeps the reply out of the prefix cache. Call it before the task is scheduled. */
     final void cacheOnlyPrompt() {
-        cachedTokens = tokens.length;
+        cachedTokens = firstWanted() + 1;
     }
 
     /** The most tokens that the prefix cache keeps. A preempted task needs all of its own again. */

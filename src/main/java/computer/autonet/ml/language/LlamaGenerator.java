@@ -9,6 +9,7 @@ import computer.autonet.port.language.OutputGrammar;
 import computer.autonet.port.language.SamplingControls;
 import computer.autonet.port.language.TextGenerator;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -93,10 +94,7 @@ final class LlamaGenerator extends DecoderTokenizer implements TextGenerator {
 
     @Override
     public List<GeneratedText> generateAll(List<Prompt> prompts, BooleanSupplier cancelled) {
-        List<CompletionTask> tasks = prompts.stream()
-                .map(prompt -> completion(
-                        prompt.tokens(), prompt.settings(), prompt.grammar().or(() -> grammar)))
-                .toList();
+        List<CompletionTask> tasks = prompts.stream().map(this::completion).toList();
         if (tasks.size() > 1) {
             // The rows of a file may share the start of their prompts, but none continues another's reply.
             tasks.forEach(DecodingTask::cacheOnlyPrompt);
@@ -119,6 +117,16 @@ final class LlamaGenerator extends DecoderTokenizer implements TextGenerator {
                 tokens.stream().map(GeneratedToken::text).collect(Collectors.joining()),
                 tokens,
                 complete ? task.finish() : Finish.CANCELLED);
+    }
+
+    CompletionTask completion(Prompt prompt) {
+        CompletionTask task =
+                completion(prompt.tokens(), prompt.settings(), prompt.grammar().or(() -> grammar));
+        prompt.expected()
+                .ifPresent(reply -> task.expect(Arrays.stream(reply)
+                        .takeWhile(id -> id >= 0 && id < vocabularySize())
+                        .toArray()));
+        return task;
     }
 
     CompletionTask completion(int[] prompt, GenerationSettings settings) {

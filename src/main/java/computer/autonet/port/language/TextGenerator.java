@@ -35,9 +35,19 @@ public interface TextGenerator extends PromptTokenizer {
         return generate(prompt, settings, () -> false, token -> {});
     }
 
-    /** One prompt of a batch. Its {@code grammar} replaces that of the view. */
+    /**
+     * One prompt of a batch. Its {@code grammar} replaces that of the view.
+     *
+     * @param expected any numbers that are claimed to be the reply's tokens. They are read together, like a prompt, and the
+     *     generation ends with the first token that differs from them.
+     */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record Prompt(int[] tokens, GenerationSettings settings, Optional<OutputGrammar> grammar) {}
+    record Prompt(
+            int[] tokens, GenerationSettings settings, Optional<OutputGrammar> grammar, Optional<int[]> expected) {
+        public Prompt(int[] tokens, GenerationSettings settings, Optional<OutputGrammar> grammar) {
+            this(tokens, settings, grammar, Optional.empty());
+        }
+    }
 
     /** Continues all prompts as one batch on the calling thread, each with the result of {@link #generate}. A common beginning is computed once. */
     List<GeneratedText> generateAll(List<Prompt> prompts, BooleanSupplier cancelled);

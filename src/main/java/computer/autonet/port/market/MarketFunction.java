@@ -32,6 +32,11 @@ public sealed interface MarketFunction {
     /** An estimate of the heap that a provider needs. */
     long heapBytes();
 
+    /** Its blobs from the network, behind the user's cache. */
+    default BlobSource cached(BlobSource network) {
+        return network.cached();
+    }
+
     /** The canonical description. */
     default byte[] toBytes() {
         return FunctionEncoding.write(this);
@@ -61,8 +66,22 @@ public sealed interface MarketFunction {
      * @param trained the blob of its parameters; empty for a pretrained base, whose trainable parameters are zero
      */
     record Model(ModelManifest manifest, Optional<BlobId> trained) implements MarketFunction {
+        /** The limit of release 0.5. */
+        private static final long MAX_UNPACKED_BYTES = 10_000_000_000L;
+
         public Model(ModelManifest base) {
             this(base, Optional.empty());
+        }
+
+        /**
+         * Whether a model is sold only with its weights in packed form, and with token ids in its replies (FUNC-08). Smaller 8-bit
+         * language models remain the functions that release 0.5 sells.
+         */
+        public static boolean travelsPacked(ModelManifest manifest) {
+            Quantization quantization = Quantization.of(manifest);
+            return quantization != Quantization.NONE
+                    && !manifest.schema().hasLabels()
+                    && (quantization != Quantization.INT8 || BlobRef.totalSize(manifest.frozen()) > MAX_UNPACKED_BYTES);
         }
 
         public boolean generates() {

@@ -39,6 +39,19 @@ public interface MarketModel extends AutoCloseable {
      */
     Output answer(Bytes request, int maxUnits, BooleanSupplier cancelled);
 
+    /**
+     * Computes as much of an answer as it takes to judge an untrusted one. The result is the {@link #answer} if that has the {@code
+     * claimed} bytes. Otherwise it has other bytes, and may be incomplete.
+     */
+    default Output recompute(Bytes request, int maxUnits, Bytes claimed, BooleanSupplier cancelled) {
+        return answer(request, maxUnits, cancelled);
+    }
+
+    /** Whether {@link #recompute} is always faster than {@link #answer}, so that a check should wait for the claimed answer. */
+    default boolean checksInOnePass() {
+        return false;
+    }
+
     /** Whether {@link #answer} may be called concurrently, and is faster that way. */
     default boolean batches() {
         return false;
