@@ -2,6 +2,7 @@ package computer.autonet.engine.challenge;
 
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.challenge.Challenge;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Decides one kind of challenge by recomputing the contested result. */
@@ -9,4 +10,9 @@ import java.util.Optional;
 public interface ChallengeExaminer {
     /** Blocks until it has a result; empty for another kind of challenge. After an exception it is asked again. */
     Optional<Examination> examine(ProcessId subject, Challenge challenge);
+
+    /** The same for a juror that must vote within {@code time}. An examiner that may wait for a large download gives up by then. */
+    default Optional<Examination> examine(ProcessId subject, Challenge challenge, Duration time) {
+        return examine(subject, challenge);
+    }
 }

@@ -19,6 +19,7 @@ import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.Panel;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +104,7 @@ public final class ComputingJuror {
         if (before != null && repeats && client.timer().millis() < before.retryMillis()) {
             return false;
         }
-        Examination result = before == null || repeats ? examine(docket) : before.result();
+        Examination result = before == null || repeats ? examine(docket, timeFor(trial)) : before.result();
         examined.put(
                 docket.trial(),
                 new Examined(
@@ -120,12 +121,20 @@ public final class ComputingJuror {
         return true;
     }
 
-    private Examination examine(Docket docket) {
+    /** Keeps a fifth of the phase, or else half of its rest, for this vote and those of the machine's other keys. Silence is fined. */
+    private Duration timeFor(TrialState.Opened trial) {
+        long left = Math.max(0, trial.dueMillis() - await(client.network()).nowMillis());
+        return Duration.ofMillis(Math.max(left - trial.matter().terms().sealMillis() / 5, left / 2));
+    }
+
+    private Examination examine(Docket docket, Duration time) {
         try {
             return docket.challenge()
                     .flatMap(referred -> examiners.stream()
                             .flatMap(examiner ->
-                                    examiner.examine(referred.subject(), (Challenge) referred.challenge()).stream())
+                                    examiner
+                                            .examine(referred.subject(), (Challenge) referred.challenge(), time)
+                                            .stream())
                             .findFirst())
                     .orElseGet(() -> Examination.of(ChallengeOutcome.UNDECIDED, "this question cannot be computed"));
         } catch (RuntimeException e) {

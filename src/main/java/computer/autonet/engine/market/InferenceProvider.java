@@ -110,9 +110,34 @@ public final class InferenceProvider implements AutoCloseable {
         this.sender = new ReplySender(this.market, key);
     }
 
-    /** Loads the model, takes up requests that are still pending, and stakes unless this key has a stake already. */
+    /**
+     * Loads the model, takes up requests that are still pending, and stakes unless this key has a stake already. A key with a stake
+     * gets requests during a download, so it first follows the log, and declines those that it cannot answer in time.
+     */
     public InferenceProvider start() {
-        MarketOffer offer = offer();
+        int round = allowedRound();
+        boolean staked = isStaked();
+        if (staked) {
+            follow();
+        }
+        MarketOffer offer = offer(round);
+        if (!staked) {
+            follow();
+        }
+        if (staked && isStaked()) {
+            market.submit(key, new MarketCommand.Offer(offer));
+        } else {
+            market.lock(key, address, MarketCommand.Join.lock(market.id(), listing.stake(), offer));
+        }
+        announce(offer);
+        return this;
+    }
+
+    private boolean isStaked() {
+        return market.observe(MarketRules.MAX_PROVIDERS).state().providers().containsKey(address);
+    }
+
+    private void follow() {
         Observed<MarketState> now = market.observe(0);
         NetworkInfo network = market.await(market.client().network());
         now.state().pending().forEach((number, request) -> {
@@ -124,13 +149,6 @@ public final class InferenceProvider implements AutoCloseable {
         });
         watch = market.client().watch(market.id(), now.nextSlot(), entry -> observe(entry.draft(), network));
         var unused = watch.ended().whenComplete((done, failure) -> sender.endAll());
-        if (now.state().providers().containsKey(address)) {
-            market.submit(key, new MarketCommand.Offer(offer));
-        } else {
-            market.lock(key, address, MarketCommand.Join.lock(market.id(), listing.stake(), offer));
-        }
-        announce(offer);
-        return this;
     }
 
     private int projectRound() {
@@ -148,9 +166,12 @@ public final class InferenceProvider implements AutoCloseable {
         return round;
     }
 
-    private MarketOffer offer() {
+    private int allowedRound() {
         function.ifPresent(bans::requireAllowed);
-        int round = function.isPresent() ? SoldFunction.ROUND : projectRound();
+        return function.isPresent() ? SoldFunction.ROUND : projectRound();
+    }
+
+    private MarketOffer offer(int round) {
         var offer = new MarketOffer(listing.price(), listing.capacity(), round, decryption.publicKey());
         MarketClient.requireNone(offer.unfit());
         batches = models.use(market, round, MarketModel::batches);
@@ -182,7 +203,7 @@ public final class InferenceProvider implements AutoCloseable {
                     "the court found an answer of this provider false",
                     "check the machine and the court before you serve again");
         }
-        MarketOffer offer = offer();
+        MarketOffer offer = offer(allowedRound());
         if (own.status() == ProviderStatus.AWAY ? own.pending() == 0 : !offer.equals(own.offer())) {
             market.submit(key, new MarketCommand.Offer(offer));
             stale.set(true);

@@ -5,10 +5,12 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.challenge.ChallengeExaminer;
+import computer.autonet.engine.challenge.Examination;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.protocol.challenge.Challenge;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.SoldFunction;
@@ -97,18 +99,26 @@ public final class ModelPool {
 
     /** Judges answers, and closes each model afterwards. It may use more of the heap than sales. */
     public ChallengeExaminer examiner(NetworkClient client, SigningKey juror, Duration limit) {
-        return (subject, challenge) -> {
-            if (!(challenge instanceof MarketCommand.ChallengeAnswer)) {
-                return Optional.empty();
+        return new ChallengeExaminer() {
+            @Override
+            public Optional<Examination> examine(ProcessId subject, Challenge challenge) {
+                return examine(subject, challenge, limit);
             }
-            try (Lease lease =
-                    open(subject, size(new MarketClient(client, subject)), heapBytes / 4 * 3, Optional.of(juror))) {
-                return new AnswerExaminer(client, lease.models(), limit).examine(subject, challenge);
-            } catch (RefusedException e) {
-                if (e.is(Code.FULL)) {
-                    jurorLacksRoom.set(true);
+
+            @Override
+            public Optional<Examination> examine(ProcessId subject, Challenge challenge, Duration time) {
+                if (!(challenge instanceof MarketCommand.ChallengeAnswer)) {
+                    return Optional.empty();
                 }
-                throw e;
+                try (Lease lease =
+                        open(subject, size(new MarketClient(client, subject)), heapBytes / 4 * 3, Optional.of(juror))) {
+                    return new AnswerExaminer(client, lease.models(), limit).examine(subject, challenge, time);
+                } catch (RefusedException e) {
+                    if (e.is(Code.FULL)) {
+                        jurorLacksRoom.set(true);
+                    }
+                    throw e;
+                }
             }
         };
     }

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Makes a machine's keys computing jurors of one court (SELL-06). Without a trial it only listens to the court's log. Its methods block. */
@@ -175,14 +176,25 @@ final class AutoJury implements AutoCloseable {
     }
 
     private ChallengeExaminer remembering(ChallengeExaminer examiner) {
-        return (subject, challenge) -> {
-            var contested = new Contested(subject, challenge);
-            Optional<Examination> result =
-                    Optional.ofNullable(verdicts.get(contested)).or(() -> examiner.examine(subject, challenge));
-            result.filter(found -> !found.provisional() && found.outcome() != ChallengeOutcome.UNDECIDED)
-                    .ifPresent(found -> verdicts.put(contested, found));
-            return result;
+        return new ChallengeExaminer() {
+            @Override
+            public Optional<Examination> examine(ProcessId subject, Challenge challenge) {
+                return recalled(new Contested(subject, challenge), () -> examiner.examine(subject, challenge));
+            }
+
+            @Override
+            public Optional<Examination> examine(ProcessId subject, Challenge challenge, Duration time) {
+                return recalled(new Contested(subject, challenge), () -> examiner.examine(subject, challenge, time));
+            }
         };
+    }
+
+    private Optional<Examination> recalled(Contested contested, Supplier<Optional<Examination>> examination) {
+        Optional<Examination> result =
+                Optional.ofNullable(verdicts.get(contested)).or(examination);
+        result.filter(found -> !found.provisional() && found.outcome() != ChallengeOutcome.UNDECIDED)
+                .ifPresent(found -> verdicts.put(contested, found));
+        return result;
     }
 
     /** An absent juror would be drawn and lose bonds. Any thread may call this. */

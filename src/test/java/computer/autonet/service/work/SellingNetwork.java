@@ -75,6 +75,7 @@ final class SellingNetwork {
         final MachineStakes stakes;
         int loads;
         int calls;
+        Runnable afterBlob = () -> {};
         private final List<String> names;
 
         private Machine(List<String> names, String price, String maxStake, MarketModel model) {
@@ -102,9 +103,11 @@ final class SellingNetwork {
             var models = new ModelPool(
                     (definition, parameters, blobs) -> {
                         loads++;
-                        blobs.readAll(((ModelManifest) definition).frozen())
-                                .toCompletableFuture()
-                                .join();
+                        for (BlobRef blob :
+                                ((ModelManifest) definition).frozen().values()) {
+                            blobs.read(blob).toCompletableFuture().join();
+                            afterBlob.run();
+                        }
                         return model;
                     },
                     1L << 30,
