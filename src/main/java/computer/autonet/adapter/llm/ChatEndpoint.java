@@ -124,6 +124,11 @@ public final class ChatEndpoint {
         return model;
     }
 
+    /** How long one answer may take. */
+    Duration patience() {
+        return transport.patience();
+    }
+
     /** What always gives the same answer, as far as the endpoint can. */
     ObjectNode request(String instruction, String material, int tokens) {
         ObjectNode body = JSON.createObjectNode();

@@ -5,6 +5,7 @@ import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeException.Reason;
 import computer.autonet.port.llm.JudgeTranscript;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -69,15 +70,24 @@ public final class ChatJudge implements Judge {
         return judge(brief, List.of());
     }
 
-    /** TRIAL-15: an endpoint gets images only after it has passed the probe, and is never asked without them instead. */
     @Override
     public Judgement judge(Brief brief, List<EvidenceImage> images) {
+        return judge(brief, images, TimelyReasons::of);
+    }
+
+    @Override
+    public Judgement judge(Brief brief, List<EvidenceImage> images, Duration left) {
+        return judge(brief, images, endpoint -> TimelyReasons.of(endpoint).within(left));
+    }
+
+    /** TRIAL-15: an endpoint gets images only after it has passed the probe, and is never asked without them instead. */
+    private Judgement judge(Brief brief, List<EvidenceImage> images, Function<ChatEndpoint, TimelyReasons> time) {
         return firstAnswer(endpoint -> {
             try {
                 if (!images.isEmpty()) {
                     VisionProbe.check(endpoint);
                 }
-                return fitted(endpoint, brief, images);
+                return inTime(endpoint, brief, images, time.apply(endpoint));
             } catch (JudgeException e) {
                 boolean tooLarge = !images.isEmpty() && e.reason() == Reason.CONTEXT_EXCEEDED;
                 throw tooLarge ? EndpointError.cannotSee("the images do not fit: " + e.problem()) : e;
@@ -119,10 +129,22 @@ public final class ChatJudge implements Judge {
         judge(TRIAL_QUESTION, List.of(largest, largest));
     }
 
-    /** TRIAL-09: halves the parties' texts until the endpoint reads the whole prompt. */
-    private Judgement fitted(ChatEndpoint endpoint, Brief brief, List<EvidenceImage> images) {
-        int all = EvidenceBudget.characters(brief);
+    private Judgement inTime(ChatEndpoint endpoint, Brief brief, List<EvidenceImage> images, TimelyReasons time) {
         Interview interview = interview(endpoint);
+        if (!(interview instanceof ReasonFirst)) {
+            return fitted(endpoint, interview, brief, images);
+        }
+        return time.ask(() -> fitted(endpoint, interview, brief, images), () -> {
+            Judgement judgement = fitted(endpoint, new LogOdds(), brief, images);
+            notices.accept(
+                    "the judge ruled on a case by one token, which is far less accurate, because " + time.cause());
+            return judgement;
+        });
+    }
+
+    /** TRIAL-09: halves the parties' texts until the endpoint reads the whole prompt. */
+    private Judgement fitted(ChatEndpoint endpoint, Interview interview, Brief brief, List<EvidenceImage> images) {
+        int all = EvidenceBudget.characters(brief);
         return EvidenceBudget.halving(brief, (shortened, budget) -> {
             Judgement judgement = interview.ask(endpoint, shortened, images);
             if (budget == all) {
@@ -155,30 +177,35 @@ public final class ChatJudge implements Judge {
     private Probe probed(ChatEndpoint endpoint) {
         Probe probe = probes.get(endpoint);
         if (probe == null) {
-            probe = probe(endpoint);
+            probe = probe(endpoint, TimelyReasons.of(endpoint));
             probes.put(endpoint, probe);
         }
         return probe;
     }
 
-    /** TRIAL-11: the trial question decides the method, so that no party's evidence can force the weaker one. */
-    private Probe probe(ChatEndpoint endpoint) {
+    /** TRIAL-11: the trial question decides the method, so that no party's evidence can force the weaker one on other trials. */
+    private Probe probe(ChatEndpoint endpoint, TimelyReasons time) {
         try {
-            return new Probe(new ReasonFirst(false), trialRuling(new ReasonFirst(true), endpoint));
+            return time.ask(
+                    () -> new Probe(new ReasonFirst(false), trialRuling(new ReasonFirst(true), endpoint)),
+                    () -> oneToken(endpoint, time.cause()));
         } catch (JudgeException noReason) {
             if (!GIVES_NO_REASON.contains(noReason.reason())) {
                 throw noReason;
             }
             try {
-                var probe = new Probe(new LogOdds(), trialRuling(new LogOdds(), endpoint));
-                notices.accept("the judge reads one token and gives no reasons, which is far less accurate, because "
-                        + noReason.problem());
-                return probe;
+                return oneToken(endpoint, noReason.problem());
             } catch (JudgeException noToken) {
                 noReason.addSuppressed(noToken);
                 throw noToken.reason() == Reason.UNREACHABLE ? noToken : noReason;
             }
         }
+    }
+
+    private Probe oneToken(ChatEndpoint endpoint, String cause) {
+        var probe = new Probe(new LogOdds(), trialRuling(new LogOdds(), endpoint));
+        notices.accept("the judge reads one token and gives no reasons, which is far less accurate, because " + cause);
+        return probe;
     }
 
     private static int trialRuling(Interview interview, ChatEndpoint endpoint) {

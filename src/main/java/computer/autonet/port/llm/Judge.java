@@ -1,6 +1,7 @@
 package computer.autonet.port.llm;
 
 import computer.autonet.base.Hash;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -96,6 +97,11 @@ public interface Judge {
             requireSight();
         }
         return judge(brief);
+    }
+
+    /** The same in a trial that takes votes for {@code left} more. A judge may then choose a quicker method. */
+    default Judgement judge(Brief brief, List<EvidenceImage> images, Duration left) {
+        return judge(brief, images);
     }
 
     /**

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.net.httpserver.HttpServer;
 import computer.autonet.base.Hash;
 import computer.autonet.port.llm.Judge.Brief;
 import computer.autonet.port.llm.Judge.Judgement;
+import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeTranscript;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,18 +20,23 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A judge that asks an endpoint for a reason. */
 class ReasonFirstTest {
     private static final Brief BRIEF = new Brief("Who won?", "", List.of("Bob did."), List.of("Alice", "Bob"));
 
-    private final List<JsonNode> asked = new ArrayList<>();
+    private final List<JsonNode> asked = new CopyOnWriteArrayList<>();
     private final List<String> notices = new ArrayList<>();
     private String onTrialQuestion = "{\"reason\": \"It came.\", \"ruling\": \"yes\"}";
     private String onCase = "";
+    private volatile Predicate<JsonNode> neverAnswered = request -> false;
     private HttpServer server;
     private ChatJudge judge;
 
@@ -40,6 +47,9 @@ class ReasonFirstTest {
         server.createContext("/v1", exchange -> {
             JsonNode request = JSON.readTree(exchange.getRequestBody());
             asked.add(request);
+            if (neverAnswered.test(request)) {
+                return;
+            }
             ObjectNode answer = JSON.createObjectNode().put("model", "small");
             ObjectNode choice = answer.putArray("choices").addObject();
             choice.putObject("message")
@@ -55,9 +65,13 @@ class ReasonFirstTest {
             exchange.close();
         });
         server.start();
+        judge = judge(Duration.ofMinutes(1));
+    }
+
+    private ChatJudge judge(Duration patience) {
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/v1");
-        var endpoint = new ChatEndpoint(url, "small", Optional.empty(), Duration.ofMinutes(1));
-        judge = new ChatJudge(List.of(endpoint), RulingMethod.REASONS, notices::add);
+        var endpoint = new ChatEndpoint(url, "small", Optional.empty(), patience);
+        return new ChatJudge(List.of(endpoint), RulingMethod.REASONS, notices::add);
     }
 
     @AfterEach
@@ -102,6 +116,58 @@ class ReasonFirstTest {
         assertThat(judgement.choice()).isEqualTo(2);
         assertThat(JudgeTranscript.parse(judgement.transcript())).isEmpty();
         assertThat(notices).singleElement().asString().contains("gives no reasons");
+    }
+
+    @Test
+    void trial11ALateReasonIsReplacedByOneTokenInThatCaseAlone() {
+        judge.check();
+        notices.clear();
+        onCase = "{\"reason\": \"He says so.\", \"ruling\": \"Bob\"}";
+        neverAnswered = request -> !request.has("logprobs");
+
+        Judgement hurried = judge.judge(BRIEF, List.of(), Duration.ofSeconds(1));
+        neverAnswered = request -> false;
+
+        assertThat(hurried.choice()).isEqualTo(2);
+        assertThat(JudgeTranscript.parse(hurried.transcript())).isEmpty();
+        assertThat(notices).singleElement().asString().contains("by one token", "--patience");
+        assertThat(JudgeTranscript.parse(judge.judge(BRIEF).transcript())).isPresent();
+    }
+
+    @Test
+    @Tag("faults")
+    void trial11AnEndpointThatIsTooSlowForAnyReasonIsAskedForOneOnlyOnce() {
+        judge = judge(Duration.ofSeconds(3));
+        neverAnswered = request -> !request.has("logprobs");
+
+        assertThat(judge.judge(BRIEF).choice()).isEqualTo(2);
+        asked.clear();
+
+        assertThat(judge.judge(BRIEF).choice()).isEqualTo(2);
+        assertThat(asked).allMatch(request -> request.has("logprobs"));
+        assertThat(notices).singleElement().asString().contains("gives no reasons", "--patience");
+    }
+
+    @Test
+    void trial11AModelWithoutProbabilitiesMayTakeLongerForItsReason() {
+        var tokenAsked = new CountDownLatch(1);
+        Thread caller = Thread.currentThread();
+
+        String answer = new TimelyReasons(Duration.ZERO)
+                .ask(
+                        () -> {
+                            if (!Thread.currentThread().equals(caller)) {
+                                Uninterruptibles.awaitUninterruptibly(tokenAsked);
+                            }
+                            return "reason";
+                        },
+                        () -> {
+                            tokenAsked.countDown();
+                            throw new JudgeException(JudgeException.Reason.NO_PROBABILITIES, "none", "none");
+                        });
+
+        assertThat(answer).isEqualTo("reason");
+        assertThat(tokenAsked.getCount()).isZero();
     }
 
     @Test

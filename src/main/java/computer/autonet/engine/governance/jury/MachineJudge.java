@@ -34,6 +34,7 @@ import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.protocol.trial.TrialState.Stage;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -277,7 +278,9 @@ public final class MachineJudge {
         if (isLocal()) {
             computed = turns;
         }
-        Judge.Judgement judgement = judge.judge(ready.brief(), ready.images());
+        Duration left =
+                Duration.ofMillis(state.dueMillis() - await(client.network()).nowMillis());
+        Judge.Judgement judgement = judge.judge(ready.brief(), ready.images(), left);
         if (ready.unread() > 0) {
             told.accept("trial " + trial.brief() + ": warning: the model could not read " + ready.unread()
                     + " of the files in evidence");
