@@ -25,7 +25,7 @@ public final class DefaultPrice {
 
     /** At a market with these terms, which sells this function. Gas already follows the work, so a program costs the base price. */
     public static Amount of(MarketTerms terms, MarketFunction function) {
-        return terms.economy().isPresent() && function instanceof MarketFunction.Model model
+        return followsModel(terms) && function instanceof MarketFunction.Model model
                 ? scaled(model.manifest())
                 : SellerPolicy.BASE_PRICE;
     }
@@ -33,7 +33,7 @@ public final class DefaultPrice {
     /** Reads what the market sells. It blocks. */
     public static Amount at(MarketClient market) {
         MarketTerms terms = market.terms();
-        if (terms.economy().isEmpty()) {
+        if (!followsModel(terms)) {
             return SellerPolicy.BASE_PRICE;
         }
         Optional<SoldFunction> sold = terms.function();
@@ -46,6 +46,10 @@ public final class DefaultPrice {
         return ModelDefinition.of(market.project().terms().recipe()) instanceof ModelManifest manifest
                 ? scaled(manifest)
                 : SellerPolicy.BASE_PRICE;
+    }
+
+    private static boolean followsModel(MarketTerms terms) {
+        return terms.economy().isPresent() && !terms.hasDiscount();
     }
 
     private static Amount scaled(ModelManifest model) {

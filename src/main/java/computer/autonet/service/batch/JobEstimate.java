@@ -52,7 +52,8 @@ record JobEstimate(
         this(timing, machines, price, share, pieceSeconds, stakeSeconds, 0, downloadBytes);
     }
 
-    static JobEstimate of(JobMarkets markets, JobTiming timing, OptionalInt machines) {
+    static JobEstimate of(JobMarkets job, JobTiming timing, OptionalInt machines) {
+        JobMarkets markets = job.forUnits(timing.units());
         BatchOrder order = markets.order();
         Optional<MarketClient> market = markets.existing();
         List<MarketProvider> providers =

@@ -53,10 +53,13 @@ record JobFunds(BatchOrder order, RowSpool rows, List<MarketProvider> providers)
                 .toList();
     }
 
-    /** SELL-07: limits that were chosen for the base price may not suit a larger model's. */
+    /** SELL-09: a new job asks for a discount if its limits are too low, but a named or continued market keeps its price. */
     private Optional<String> warningOfPrice(JobMarkets markets, MarketClient market) {
         if (markets.work().function().isEmpty()) {
             return Optional.empty();
+        }
+        if (market.terms().hasDiscount()) {
+            return order.market().isPresent() ? Optional.empty() : Optional.of(warningOfDiscount(markets.fullPrice()));
         }
         Amount price = markets.defaultPrice(Optional.of(market));
         if (price.equals(SellerPolicy.BASE_PRICE)
@@ -72,6 +75,13 @@ record JobFunds(BatchOrder order, RowSpool rows, List<MarketProvider> providers)
                 .filter(budget -> !budget.covers(cost))
                 .map(budget -> asked + ", so the rows cost up to " + cost.briefUp() + " ATN, and --budget is " + budget
                         + "; the job stops when that is spent, and a new run continues it");
+    }
+
+    private String warningOfDiscount(Amount fullPrice) {
+        return "warning: this job asks for a discount, to " + SellerPolicy.BASE_PRICE + " ATN for a row or token, so"
+                + " workers serve other jobs first, and some may refuse it; the default price needs --budget "
+                + fullPrice.share(rows.units(rows.all()), 1).briefUp()
+                + (order.maxPrice().isPresent() ? " and --max-price " + fullPrice : "");
     }
 
     private Optional<String> noteOnStakes(List<MarketProvider> usable) {

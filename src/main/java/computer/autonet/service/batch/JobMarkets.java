@@ -11,6 +11,7 @@ import computer.autonet.codec.Ids;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.engine.batch.BatchPolicy;
+import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.protocol.court.NetworkCourt;
@@ -32,11 +33,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-/** Finds or creates the market of a job (BATCH-08). */
-record JobMarkets(Session session, BatchOrder order, SoldWork work) {
+/**
+ * Finds or creates the market of a job (BATCH-08).
+ *
+ * @param units the most that the job buys, which decides whether its budget needs a discount
+ */
+record JobMarkets(Session session, BatchOrder order, SoldWork work, long units) {
     private static final int MAX_TIME_SCALE = 20;
     private static final int PARALLEL_CLAIMS = 8;
     private static final long CLAIM_MILLIS = 60_000;
+
+    JobMarkets(Session session, BatchOrder order, SoldWork work) {
+        this(session, order, work, 0);
+    }
+
+    JobMarkets forUnits(long most) {
+        return new JobMarkets(session, order, work, most);
+    }
 
     /** The order's market, which must sell the work. */
     Optional<MarketClient> named() {
@@ -85,8 +98,26 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work) {
                 session.client(), order.payer().key(), terms(new MarketDirectory(session.client(), court())));
     }
 
-    /** Longer pieces get longer deadlines, up to those that workers accept. */
+    /** SELL-09: a job whose limits do not cover the model's default price asks for the base price. */
     private MarketTerms terms(MarketDirectory directory) {
+        MarketTerms full = fullPriceTerms(directory);
+        Amount price = DefaultPrice.of(full, work.function().orElseThrow().function());
+        boolean covered = order.maxPrice().map(limit -> limit.covers(price)).orElse(true)
+                && order.budget()
+                        .map(budget -> budget.covers(price.share(units, 1)))
+                        .orElse(true);
+        return covered || price.equals(SellerPolicy.BASE_PRICE) ? full : full.withDiscount();
+    }
+
+    /** The default price at a market without a discount. */
+    Amount fullPrice() {
+        return DefaultPrice.of(
+                fullPriceTerms(new MarketDirectory(session.client(), court())),
+                work.function().orElseThrow().function());
+    }
+
+    /** Longer pieces get longer deadlines, up to those that workers accept. */
+    private MarketTerms fullPriceTerms(MarketDirectory directory) {
         SoldFunction sold = work.sold().orElseThrow();
         Hash founder = order.payer().key().identity().address();
         MarketTerms usual = directory.defaultTerms(sold, founder);

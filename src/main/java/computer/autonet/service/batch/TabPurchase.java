@@ -31,13 +31,13 @@ import java.util.function.Consumer;
 final class TabPurchase {
     private final Session session;
     private final Consumer<String> progress;
-    private final JobMarkets markets;
     private final SoldWork work;
     private final BatchPolicy policy;
     private final JournalFolder folder;
     private final BatchJournal journal;
     private final Amount earlierCost;
     private BatchOrder order;
+    private JobMarkets markets;
     private Optional<MarketClient> market;
     private Optional<RefusedException> fault = Optional.empty();
     private boolean tabsClosed;
@@ -79,6 +79,7 @@ final class TabPurchase {
             }
             return;
         }
+        markets = markets.forUnits(rows.units(rows.all()));
         BuyerTabs tabs = tabs(findOrCreateMarket());
         announce(rows, tabs);
         boolean ownTab = policy.ownsTab() && order.budget().isPresent();

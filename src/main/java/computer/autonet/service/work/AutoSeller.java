@@ -86,6 +86,7 @@ final class AutoSeller implements AutoCloseable {
     private long nextResumeMillis;
 
     private boolean contended;
+    private boolean fullPriceWaits;
     private long nextReviewMillis;
     private long nextSearchMillis;
     private long pausedUntilMillis;
@@ -138,6 +139,7 @@ final class AutoSeller implements AutoCloseable {
             limitUploads(now);
             served.forEach(this::review);
             contended = false;
+            fullPriceWaits = false;
         } else if (!stopped && (isBusy() || now < nextSearchMillis)) {
             // A machine with work need not hurry to find more.
             return;
@@ -153,9 +155,10 @@ final class AutoSeller implements AutoCloseable {
             List<Listed> funded = directory.funded(skipped);
             nextSearchMillis = now + PAUSE_PER_SEARCH * (client.timer().millis() - began);
             funded.stream()
-                    .sorted(Comparator.comparing(
-                            listed -> policy.budget(listed.state(), now).orElse(Amount.ZERO),
-                            Comparator.reverseOrder()))
+                    .sorted(Comparator.comparing((Listed listed) -> policy.isDiscounted(listed.terms()))
+                            .thenComparing(
+                                    listed -> policy.budget(listed.state(), now).orElse(Amount.ZERO),
+                                    Comparator.reverseOrder()))
                     .forEach(this::consider);
         }
         // A provider may have been starting when the stop came.
@@ -215,17 +218,29 @@ final class AutoSeller implements AutoCloseable {
         if (!pays) {
             say("skips", id, "its budget is too small at this --min-price");
         } else if (served.size() >= MAX_MARKETS) {
-            contended = true;
+            markWaiting(listed);
             say("skips", id, "this machine is serving " + MAX_MARKETS + " other markets");
         } else if (listed.state().providers().containsKey(address)) {
             join(listed, stake);
         } else if (!stakes.ifGranted(id, key, stake, () -> join(listed, stake))) {
-            contended = true;
+            markWaiting(listed);
             say(
                     "skips",
                     id,
                     "--max-stake or the balance leaves no " + stake.briefUp() + " ATN beside the stake for training");
         }
+    }
+
+    private void markWaiting(Listed listed) {
+        contended = true;
+        fullPriceWaits |= !policy.isDiscounted(listed.terms());
+    }
+
+    private boolean isOutbid(ServedMarket market) {
+        return policy.isDiscounted(market.terms())
+                && (fullPriceWaits
+                        || served.values().stream()
+                                .anyMatch(other -> other.hasPaidLately() && !policy.isDiscounted(other.terms())));
     }
 
     /** The model is loaded before anything is staked, so a broken function costs only time. */
@@ -253,7 +268,7 @@ final class AutoSeller implements AutoCloseable {
                 lease.close();
             }
             if (lease == null && e instanceof RefusedException refused && refused.is(Code.FULL)) {
-                contended = true;
+                markWaiting(listed);
             } else {
                 backOff(market.id());
             }
@@ -264,7 +279,7 @@ final class AutoSeller implements AutoCloseable {
     private void review(ProcessId id, ServedMarket market) {
         Optional<ServedMarket.Ending> ending;
         try {
-            ending = market.review(contended, nowMillis());
+            ending = market.review(contended, isOutbid(market), nowMillis());
         } catch (UnreachableException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -277,6 +292,7 @@ final class AutoSeller implements AutoCloseable {
             switch (ending.get()) {
                 case OVER, IDLE -> hold(id).idleTab = market.newestTab();
                 case DISPLACED -> hold(id).untilMillis = nowMillis() + PAUSE_MILLIS;
+                case OUTBID -> hold(id).untilMillis = nowMillis() + 4 * PAUSE_MILLIS;
                 case MISSED -> hold(id).untilMillis = nowMillis() + 60 * PAUSE_MILLIS;
             }
         }

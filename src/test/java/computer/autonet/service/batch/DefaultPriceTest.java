@@ -7,6 +7,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Tables;
+import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.batch.BatchRow;
@@ -15,6 +16,7 @@ import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.training.BlobSource;
+import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.terminal.Report;
@@ -108,18 +110,44 @@ class DefaultPriceTest {
     }
 
     @Test
-    void limitsThatSuitedTheBasePriceAreWarnedOfBeforeAnythingIsLocked() {
+    void limitsThatSuitedTheBasePriceGetADiscountAndAWarning() {
         assertThat(notes(job(BERT_BASE, "1", Optional.of("0.00001"))))
                 .singleElement()
                 .asString()
-                .contains("0.000079 ATN", "raise --max-price");
+                .contains("discount, to 0.00001 ATN", "--max-price 0.000079");
         assertThat(notes(job(BERT_BASE, "0.002", Optional.empty())))
                 .singleElement()
                 .asString()
-                .contains("up to 0.0079 ATN", "--budget is 0.002");
+                .contains("discount, to 0.00001 ATN", "--budget 0.0079");
         assertThat(notes(job(BERT_BASE, "0.0079", Optional.of("0.000079")))).isEmpty();
         assertThat(notes(job(SizedModels.encoder(6, 384), "0.0001", Optional.empty())))
                 .isEmpty();
+    }
+
+    @Test
+    void sell09AJobWithADiscountHasItsOwnMarketWithTheSameFee() {
+        JobMarkets job = job(BERT_BASE, "0.002", Optional.empty());
+        MarketClient full = funded(job.forUnits(25).create());
+        assertThat(job.forUnits(26).existing()).isEmpty();
+        MarketClient cheap = funded(job.forUnits(26).create());
+
+        assertThat(job.forUnits(25).existing().map(MarketClient::id)).contains(full.id());
+        assertThat(job.forUnits(200).existing().map(MarketClient::id)).contains(cheap.id());
+        assertThat(job.defaultPrice(Optional.of(cheap))).hasToString("0.00001");
+        assertThat(cheap.terms().networkFee())
+                .isEqualTo(full.terms().networkFee())
+                .isNotEqualTo(NetworkFee.NONE);
+        var timing = new JobTiming(1, 100, 1, 200, 0, 0);
+        assertThat(JobEstimate.of(job, timing, OptionalInt.empty())
+                        .addTo(new Report(), timing)
+                        .json())
+                .contains("\"cost\":\"0.002\"");
+    }
+
+    /** Only a funded market is listed. */
+    private static MarketClient funded(MarketClient market) {
+        MarketBuyer.open(market, BUYER, Amount.ofTokens(1)).detach();
+        return market;
     }
 
     private static List<String> notes(JobMarkets job) {
@@ -127,8 +155,9 @@ class DefaultPriceTest {
             for (int i = 0; i < 100; i++) {
                 rows.add(new BatchRow(PieceRows.text("row " + i), 1, 0, Bytes.EMPTY));
             }
-            MarketClient market = job.existing().orElseGet(job::create);
-            return new JobFunds(job.order(), rows, List.of()).notes(job, market);
+            JobMarkets sized = job.forUnits(rows.units(rows.all()));
+            MarketClient market = sized.existing().orElseGet(sized::create);
+            return new JobFunds(job.order(), rows, List.of()).notes(sized, market);
         }
     }
 }

@@ -28,7 +28,9 @@ import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.SizedModels;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -123,6 +125,61 @@ class SellersAndBuyersTest {
         assertThat(next.ask(ROW, 1).cost()).hasToString("0.000079");
         assertThat(resumed.ask(ROW, 1).cost()).hasToString("0.00001");
         assertThat(worker.serves(old)).isTrue();
+    }
+
+    private MarketClient discounted(SoldFunction function) {
+        return MarketClient.create(
+                net.client,
+                BUYER,
+                new MarketDirectory(net.client, net.court)
+                        .defaultTerms(function, BUYER.identity().address())
+                        .withDiscount());
+    }
+
+    @Test
+    void sell09ADiscountGetsTheBasePriceFromSellersThatAllowIt() {
+        Machine usual = net.worker(1, "", HONEST);
+        Machine strict = net.workerAt(2, "full");
+        MarketClient cheap = discounted(bertBase());
+        MarketClient full = net.market(bertBase());
+        MarketBuyer thrifty = fund(cheap);
+        fund(full);
+        net.run(4);
+
+        assertThat(thrifty.ask(ROW, 1).cost()).hasToString("0.00001");
+        assertThat(strict.serves(cheap)).isFalse();
+        assertThat(strict.printed.toString()).contains("it asks for a discount");
+        assertThat(List.of(price(full, usual), price(full, strict))).containsOnly("0.000079");
+    }
+
+    @Test
+    void sell09ADiscountGetsAllSpareTimeButOnlyAFifthBesideAJobAtTheFullPrice() {
+        Machine worker = net.worker(1, "", HONEST);
+        MarketClient cheap = discounted(bertBase());
+        MarketClient full = net.market(bertBase());
+        Map<MarketClient, MarketBuyer> buyers = new LinkedHashMap<>(Map.of(cheap, fund(cheap)));
+        net.run(4);
+
+        assertThat(servedSteps(worker, cheap, buyers, 20)).isEqualTo(20);
+
+        buyers.put(full, fund(full));
+        assertThat(servedSteps(worker, cheap, buyers, 60)).isBetween(7, 18);
+        assertThat(worker.serves(full)).isTrue();
+    }
+
+    /** Each buyer asks every ten seconds while it has the seller. Returns in how many of those steps {@code counted} had it. */
+    private int servedSteps(Machine seller, MarketClient counted, Map<MarketClient, MarketBuyer> buyers, int steps) {
+        int served = 0;
+        for (int step = 0; step < steps; step++) {
+            served += seller.serves(counted) ? 1 : 0;
+            buyers.forEach((market, buyer) -> {
+                if (seller.serves(market)) {
+                    var unused = buyer.ask(ROW, 1);
+                }
+            });
+            net.run(10);
+        }
+        return served;
     }
 
     @Test

@@ -22,7 +22,7 @@ class ServedMarketTest {
     private boolean reviewReads(ServedMarket served, int afterSeconds, boolean contended) {
         net.network.elapse(afterSeconds * 1_000L);
         worker.calls = 0;
-        assertThat(served.review(contended, net.network.clock.millis())).isEmpty();
+        assertThat(served.review(contended, false, net.network.clock.millis())).isEmpty();
         return worker.calls > 0;
     }
 
