@@ -42,6 +42,7 @@ final class ResultTable {
     private final ResultLayout layout;
     private final Consumer<String> progress;
     private @Nullable ResultSchema schema;
+    private ResultFormat format = ResultFormat.CSV;
     private long count;
     private long failed;
 
@@ -51,11 +52,11 @@ final class ResultTable {
         this.progress = progress;
     }
 
-    /** Refuses results that cannot be printed, or that the format cannot hold. */
+    /** Chooses the file's format, or refuses results that cannot be printed. Call it before {@link #write}. */
     void requireDeliverable(InputLines lines) {
         Optional<Path> out = request.output().out();
         if (out.isPresent()) {
-            ResultFormat.check(
+            format = ResultFormat.check(
                     out.get(), layout.columns(), !request.input().keep().isEmpty(), progress);
         } else if (lines.count() > MAX_PRINTED) {
             throw unprintable("more than " + MAX_PRINTED + " results");
@@ -71,7 +72,9 @@ final class ResultTable {
         Optional<Path> out = request.output().out();
         if (out.isPresent()) {
             ResultFile.write(
-                    request.input().path(), out.get(), file -> join(lines, results.get(), file::begin, file::add));
+                    request.input().path(),
+                    out.get(),
+                    file -> join(lines, results.get(), known -> file.begin(known, format), file::add));
             report.with("inputs", lines.count()).with("file", out.get());
         } else {
             List<Report> printed = new ArrayList<>();

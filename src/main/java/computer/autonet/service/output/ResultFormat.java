@@ -1,6 +1,5 @@
 package computer.autonet.service.output;
 
-import computer.autonet.terminal.CliException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -35,42 +34,35 @@ public enum ResultFormat {
         return name.contains(".") ? name.substring(name.lastIndexOf('.') + 1) : "";
     }
 
-    /** Before any work: refuses a format that cannot hold the result, and warns of a misleading name. */
-    public static void check(Path out, List<ResultColumn> answer, boolean keepsColumns, Consumer<String> progress) {
-        if (of(out) == NPY) {
-            refuseIf(
-                    answer.stream().noneMatch(ResultColumn::array),
-                    out + " can hold only numbers, and these results are not vectors, scores or probabilities",
-                    "give --out a name that ends in .parquet, .jsonl or .csv; for classes, you can also add --probabilities");
-            refuseIf(
-                    keepsColumns,
-                    out + " can hold only numbers, and not the columns of --keep",
-                    "give --out a name that ends in .parquet or .jsonl, or leave out --keep; the array has the input's order");
+    /** Before any work: returns the format for a table, and warns if the name promises another. One that cannot hold it becomes CSV. */
+    public static ResultFormat check(
+            Path out, List<ResultColumn> answer, boolean keepsColumns, Consumer<String> progress) {
+        String gets = "warning: " + out + " gets plain CSV, ";
+        if (of(out) == NPY && answer.stream().noneMatch(ResultColumn::array)) {
+            progress.accept(gets + "because an array holds only vectors, scores or probabilities; give --out a name"
+                    + " that ends in .parquet, .jsonl or .csv, or for classes add --probabilities");
+            return CSV;
+        }
+        if (of(out) == NPY && keepsColumns) {
+            progress.accept(gets + "because an array cannot hold the columns of --keep; give --out a name that ends"
+                    + " in .parquet or .jsonl, or leave out --keep, since the array has the input's order");
+            return CSV;
         }
         otherEnding(out, "json")
-                .ifPresent(ending -> progress.accept("warning: " + out + " gets plain CSV, although its name ends in ."
-                        + ending + "; for another format, give --out a name that ends in .parquet, .npy or .jsonl"));
+                .ifPresent(ending -> progress.accept(gets + "although its name ends in ." + ending
+                        + "; for another format, give --out a name that ends in .parquet, .npy or .jsonl"));
+        return of(out);
     }
 
-    /** The same for results that are always JSON Lines, such as {@code the results of batch lines}. */
+    /** Warns of a misleading name for results that are always JSON Lines, such as {@code the results of batch lines}. */
     public static void checkJsonLines(Path out, String results, Consumer<String> progress) {
-        refuseIf(
-                of(out) == PARQUET || of(out) == NPY,
-                results + " are JSON Lines, which " + out + " is not",
-                "give --out a name that ends in .jsonl");
-        otherEnding(out, "csv")
-                .ifPresent(ending -> progress.accept("warning: " + out
-                        + " gets plain JSON Lines, although its name ends in ." + ending
-                        + "; give --out a name that ends in .jsonl"));
+        if (of(out) == PARQUET || of(out) == NPY || otherEnding(out, "csv").isPresent()) {
+            progress.accept("warning: " + out + " gets plain JSON Lines, although its name ends in ." + ending(out)
+                    + "; for " + results + ", give --out a name that ends in .jsonl");
+        }
     }
 
     private static Optional<String> otherEnding(Path out, String also) {
         return Optional.of(ending(out)).filter(ending -> ending.equals(also) || OTHER_FORMATS.contains(ending));
-    }
-
-    private static void refuseIf(boolean condition, String problem, String remedy) {
-        if (condition) {
-            throw CliException.users("OPTIONS_INVALID", problem, remedy);
-        }
     }
 }

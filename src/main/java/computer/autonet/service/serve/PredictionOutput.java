@@ -50,13 +50,13 @@ public record PredictionOutput(Optional<Path> out, boolean probabilities, boolea
         requireApplicable(model, input.keep());
         var table = new PredictionTable(model, probabilities, errors, progress);
         if (out.isPresent()) {
-            ResultFormat.check(
+            ResultFormat format = ResultFormat.check(
                     out.get(),
                     List.of(PredictionRows.main(model, probabilities)),
                     !input.keep().isEmpty(),
                     table::progress);
             ResultFile.write(input.path(), out.get(), file -> {
-                if (ResultFormat.of(out.get()) == ResultFormat.CSV) {
+                if (format == ResultFormat.CSV) {
                     writeCsv(source, table, file);
                 } else {
                     source.forEach(table::progress, new PredictionRows(model, table, errors, file)::add);

@@ -167,6 +167,17 @@ class EncoderJobsTest {
     }
 
     @Test
+    void batch10AnArrayThatCannotHoldTheKeptColumnsIsWrittenAsCsv() throws IOException {
+        Path model = TinyHeads.reranker(folder.resolve("model"));
+        Path input = file("in.csv", "id,text\n7,bad film\n");
+        for (String name : List.of("out.npy", "out.csv")) {
+            LocalModels.predict(model, input, "--embed", "--keep=id", "--out", folder.resolve(name));
+        }
+
+        assertThat(folder.resolve("out.npy")).hasSameBinaryContentAs(folder.resolve("out.csv"));
+    }
+
+    @Test
     void aClassifierReadsPairsOnlyOnRequestAndSaysSo() throws IOException {
         EncoderJob job = job(TinyHeads.classifier(folder.resolve("model")));
         Path input = file("in.csv", "query,text\ngood,bad film\n");

@@ -2,7 +2,6 @@ package computer.autonet.service.output;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.dataset.TextInputs;
@@ -102,14 +101,22 @@ class ResultFileTest {
     }
 
     @Test
-    void batch10AFormatThatCannotHoldTheResultIsRefused() {
+    void batch10AFormatThatCannotHoldTheResultGivesWayWithAWarning() {
         Path array = Path.of("v.npy");
+        List<String> said = new ArrayList<>();
 
-        assertThatThrownBy(() -> ResultFormat.check(array, List.of(ResultColumn.text("text")), false, line -> {}))
-                .hasMessageContainingAll("OPTIONS_INVALID", "only numbers", ".parquet");
-        assertThatThrownBy(() -> ResultFormat.check(array, ResultSamples.COLUMNS, true, line -> {}))
-                .hasMessageContainingAll("OPTIONS_INVALID", "--keep");
-        assertThatThrownBy(() -> ResultFormat.checkJsonLines(Path.of("v.parquet"), "the outputs", line -> {}))
-                .hasMessageContainingAll("OPTIONS_INVALID", ".jsonl");
+        assertThat(ResultFormat.check(array, ResultSamples.COLUMNS, false, said::add))
+                .isEqualTo(ResultFormat.NPY);
+        assertThat(ResultFormat.check(array, List.of(ResultColumn.text("text")), false, said::add))
+                .isEqualTo(ResultFormat.CSV);
+        assertThat(ResultFormat.check(array, ResultSamples.COLUMNS, true, said::add))
+                .isEqualTo(ResultFormat.CSV);
+        ResultFormat.checkJsonLines(Path.of("v.parquet"), "the outputs", said::add);
+
+        assertThat(said)
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("gets plain CSV", "--probabilities"),
+                        line -> assertThat(line).contains("gets plain CSV", "--keep"),
+                        line -> assertThat(line).contains("gets plain JSON Lines", ".jsonl"));
     }
 }
