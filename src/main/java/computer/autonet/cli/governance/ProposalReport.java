@@ -47,7 +47,7 @@ final class ProposalReport {
                 .with("digest", VoteDigests.of(motion))
                 .with("stage", stage(put, trial))
                 .with("project", put instanceof ProposalState.Closed closed ? closed.created() : Optional.empty())
-                .with("review", ProposalTrial.finding(motion, trial))
+                .with(motion.review().isPresent() ? "review" : "review so far", ProposalTrial.finding(motion, trial))
                 .with("review trial", motion.review().map(ProposalReview::trial));
         count(put)
                 .ifPresent(count -> report.with("leads", leads(motion, count))

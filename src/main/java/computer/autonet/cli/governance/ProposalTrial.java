@@ -68,8 +68,10 @@ record ProposalTrial(ProcessId id, TrialState.Opened state, List<JudgeReasons.Vo
                 + " the constitution, which is not final; " + stage;
     }
 
-    /** Adds the trial, the way to appeal, and the judges' reasons. */
+    /** Adds the trial, the way to appeal, and the judges' reasons. Scripts take the keys of a review to mean that it is over. */
     Report addTo(Report report) {
-        return JudgeReasons.add(report.with("review trial", id).with("appeal", Appeals.command(id, state)), votes);
+        return JudgeReasons.add(
+                (report.has("review") ? report : report.with("trial", id)).with("appeal", Appeals.command(id, state)),
+                votes);
     }
 }

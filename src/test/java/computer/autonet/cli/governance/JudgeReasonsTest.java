@@ -149,6 +149,12 @@ class JudgeReasonsTest extends AtAShell {
 
             assertThat(run("proposal show", proposal).out())
                     .contains(TinyJudge.OBJECTION, "violates the constitution, which is not final", "jury appeal");
+            JsonNode running = json("proposal show " + proposal);
+            assertThat(running.get("trial").asText()).isEqualTo(trial);
+            assertThat(running.fieldNames())
+                    .toIterable()
+                    .contains("reviewSoFar")
+                    .doesNotContain("review", "reviewTrial");
             assertThat(json("judge show --replay --model", folder.toString(), trial)
                             .get("replay")
                             .asText())
