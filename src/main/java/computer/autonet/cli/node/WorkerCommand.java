@@ -247,6 +247,7 @@ public final class WorkerCommand implements Callable<Integer> {
             var caching = new CachingTrainer(trainer.withBlobs(new LocalBlobs(store).orElse(bases, client, threads)));
             var engine = new WorkEngine(client, caching, store, threads, outside::serving, doings);
             engine.acceptCourts(courts);
+            engine.joins(auto);
             past.follow(client, engine.committee());
             ending.throwIfFailed();
             // Workers may share the folder.

@@ -90,7 +90,7 @@ final class Enrolment {
             PastProjects past,
             Function<ProjectTerms, Optional<RefusedException>> objection,
             Optional<CommitteeSeat> seat,
-            boolean testsSpeed) {
+            SpeedCheck.Mode speed) {
         this.seat = seat;
         this.context = context;
         this.duty = duty;
@@ -102,7 +102,10 @@ final class Enrolment {
         this.pending = new PendingStake(context, context.role().label());
         this.backoff = new AdmissionBackoff(context.network().timer()::millis);
         this.capability = new CapabilityCheck(
-                context, data, objection, testsSpeed ? Optional.of(new SpeedCheck(context)) : Optional.empty());
+                context,
+                data,
+                objection,
+                speed == SpeedCheck.Mode.NONE ? Optional.empty() : Optional.of(new SpeedCheck(context, speed)));
     }
 
     AdmissionBackoff backoff() {

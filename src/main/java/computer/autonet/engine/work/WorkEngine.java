@@ -16,6 +16,7 @@ import computer.autonet.engine.work.training.LocalBlobs;
 import computer.autonet.engine.work.training.MissingBlobBudget;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.SharedResults;
+import computer.autonet.engine.work.training.SpeedCheck;
 import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.Trainer;
@@ -56,7 +57,7 @@ public final class WorkEngine implements AutoCloseable {
     private final Declarations declarations = new Declarations();
     private final SharedLogs logs;
     private final Set<ProcessId> acceptedCourts = ConcurrentHashMap.newKeySet();
-    private volatile boolean testsSpeed = true;
+    private volatile SpeedCheck.Mode speed = SpeedCheck.Mode.ANY_PROJECT;
     private final AtomicBoolean stakeCheckScheduled = new AtomicBoolean();
     private final List<Participant> participants = new CopyOnWriteArrayList<>();
 
@@ -97,8 +98,13 @@ public final class WorkEngine implements AutoCloseable {
 
     /** Later participants stake without timing a training step first. For a private network whose phases last days. */
     public WorkEngine withoutSpeedTest() {
-        testsSpeed = false;
+        speed = SpeedCheck.Mode.NONE;
         return this;
+    }
+
+    /** Says whether later participants join projects {@code automatically}, or only those that their operator has named (WORK-25). */
+    public void joins(boolean automatically) {
+        speed = automatically ? SpeedCheck.Mode.ANY_PROJECT : SpeedCheck.Mode.CHOSEN_PROJECT;
     }
 
     /** Why participants do not stake in a project with these terms, if its court is the reason. */
@@ -201,7 +207,7 @@ public final class WorkEngine implements AutoCloseable {
                 new PastProjects(context, this::hasParticipant),
                 this::courtObjection,
                 role == Role.COORDINATOR ? Optional.of(seat(context, duties.makesBeacons())) : Optional.empty(),
-                testsSpeed);
+                speed);
         var early = new EarlyTraining(context, trainer::jobs, seats::containsKey);
         var participant =
                 new Participant(context, enrolment, duty, duties.checker(context), early, phase, logs, fresh, open);

@@ -47,6 +47,13 @@ public final class WorkReporter implements WorkListener {
             trouble(name, troubled.what());
             return;
         }
+        if (event instanceof WorkEvent.Warned warned) {
+            console.say(
+                    "warning",
+                    name + ": " + warned.what(),
+                    report -> report.with("who", name).with("what", warned.what()));
+            return;
+        }
         if (event instanceof WorkEvent.Failed failed) {
             console.say(
                     "failed",

@@ -8,6 +8,7 @@ import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.testkit.TinyBounty;
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,6 +32,24 @@ class HeldOutSpeedTest {
 
             assertThat(town.state().roster()).hasSize(1);
             assertThat(town.member(Role.COORDINATOR, 14)).isNotNull();
+        }
+    }
+
+    @Test
+    void aCoordinatorWhoseOperatorNamedTheProjectStakesWithAWarning() {
+        try (var town = new Town(1, 2, 3)) {
+            BountyRecipe recipe = TinyBounty.recipe("mlp", ROWS);
+            town.project = town.found(recipe.plan(), recipe.initial().parameters(), 1, 2, 3, true, 1, 0);
+            var machine = new TinyBounty.DirectTrainer();
+            machine.exampleTime = Duration.ofMillis(4);
+            WorkEngine engine = town.engine(new Town.Folder(), machine);
+            engine.joins(false);
+
+            engine.coordinator(Town.key(13), town.project, Town.STAKE, Duties.OWED);
+            town.await(state -> !state.roster().isEmpty());
+
+            assertThat(town.event("Warned", "for a vote on the largest held-out sets"))
+                    .isPresent();
         }
     }
 

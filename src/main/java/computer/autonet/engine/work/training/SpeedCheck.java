@@ -32,14 +32,26 @@ public final class SpeedCheck {
 
     private static final Duration LONG_STEP = Duration.ofSeconds(1);
 
+    /** How a participant treats the limits. */
+    public enum Mode {
+        /** It is not timed. */
+        NONE,
+        /** Its operator has named the project, and may know its data. So a limit that only the largest sets exceed is a warning. */
+        CHOSEN_PROJECT,
+        /** It meets every limit, or does not stake. */
+        ANY_PROJECT
+    }
+
     private final ParticipantContext context;
+    private final Mode mode;
     private final AtomicBoolean reported = new AtomicBoolean();
     private int misses;
     private long nextTimingMillis;
     private Optional<RefusedException> provisional = Optional.empty();
 
-    public SpeedCheck(ParticipantContext context) {
+    public SpeedCheck(ParticipantContext context, Mode mode) {
         this.context = context;
+        this.mode = mode;
     }
 
     /** Whether the machine was too slow, but will be timed again in a few seconds. */
@@ -79,13 +91,19 @@ public final class SpeedCheck {
 
     private CompletionStage<List<TimeLimit>> limits(ProjectTerms terms, DutyTimes times) {
         List<TimeLimit> limits = TimeLimit.ofComputation(terms, context.role(), times);
-        return scoresUpdates(terms)
-                ? context.network()
-                        .law()
-                        .thenApply(law -> Stream.concat(
-                                        limits.stream(), Stream.of(TimeLimit.ofEvaluation(terms, law, times)))
-                                .toList())
-                : CompletableFuture.completedFuture(limits);
+        if (!scoresUpdates(terms) || limits.stream().anyMatch(TimeLimit::isMissed)) {
+            return CompletableFuture.completedFuture(limits);
+        }
+        return context.network().law().thenApply(law -> {
+            TimeLimit largestSets = TimeLimit.ofEvaluation(terms, law, times);
+            if (mode == Mode.ANY_PROJECT) {
+                return Stream.concat(limits.stream(), Stream.of(largestSets)).toList();
+            }
+            if (largestSets.isMissed() && !reported.get()) {
+                context.tell(new WorkEvent.Warned(largestSets.cause() + "; a late vote costs stake"));
+            }
+            return limits;
+        });
     }
 
     /** Throws the provisional refusal during the pause between two timings. */

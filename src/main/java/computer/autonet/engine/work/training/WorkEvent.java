@@ -116,6 +116,9 @@ public sealed interface WorkEvent {
     /** It did not do what an honest participant does here, as its {@link Behaviour} says. */
     record Misbehaved(int round, String how) implements WorkEvent {}
 
+    /** It stakes despite a risk, which {@code what} explains to people. */
+    record Warned(String what) implements WorkEvent {}
+
     /** Something failed; it tries again. */
     record Troubled(String what) implements WorkEvent {}
 
