@@ -10,6 +10,7 @@ import computer.autonet.codec.Ids;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.EncoderUse;
+import computer.autonet.ml.inference.HeadlessEncoder;
 import computer.autonet.ml.inference.MarketModelLoader;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.market.LocalFunction;
@@ -73,7 +74,7 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
                 && session()
                         .await(session().client().processes(Kind.PROJECT, name))
                         .isEmpty()) {
-            return described(new BlobId(Hash.ofHex(name)), quantization);
+            return described(new BlobId(Hash.ofHex(name)), quantization, use);
         }
         var published = RemoteModel.find(session(), name, round).model();
         if (!(RemoteModel.definition(published) instanceof ModelManifest manifest)) {
@@ -88,13 +89,13 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
                 published.getRound());
     }
 
-    private JobModel described(BlobId description, Quantization added) {
+    private JobModel described(BlobId description, Quantization added, EncoderUse use) {
         MarketFunction function = MarketFunction.parse(
                 session().await(session().client().getBlob(description, MarketFunction.MAX_BYTES)));
         if (added != Quantization.NONE && function instanceof MarketFunction.Model model) {
             function = new MarketFunction.Model(added.apply(model.manifest()), model.trained());
         }
-        return onNetwork(function, 0);
+        return onNetwork(HeadlessEncoder.select(function, use), 0);
     }
 
     private JobModel onNetwork(MarketFunction function, int round) {
@@ -106,7 +107,7 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
     private JobModel soldAt(MarketClient market, int wanted) {
         MarketTerms terms = market.terms();
         if (terms.function().isPresent()) {
-            return described(terms.function().get().description(), Quantization.NONE);
+            return described(terms.function().get().description(), Quantization.NONE, EncoderUse.OWN_JOB);
         }
         int round = wanted == 0 ? market.servedRound(purchase.order().providers()) : wanted;
         ProjectState.Founded project = session().at(Freshness.FIXED).project(terms.project());
