@@ -1,6 +1,7 @@
 package computer.autonet.testkit;
 
 import computer.autonet.port.llm.LocalModel;
+import computer.autonet.port.training.Quantization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,10 @@ public final class TinyJudge {
     }
 
     public static LocalModel open(Path folder) {
-        return LocalModel.open(folder.toString(), 1, note -> {});
+        return open(folder, Quantization.INT8);
+    }
+
+    public static LocalModel open(Path folder, Quantization quantization) {
+        return LocalModel.open(folder.toString(), quantization, 1, note -> {});
     }
 }

@@ -4,6 +4,7 @@ import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.LocalModel;
 import computer.autonet.port.llm.Writer;
 import computer.autonet.port.llm.Writers;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.TextFile;
 import computer.autonet.terminal.Topic;
@@ -44,6 +45,13 @@ public final class WriterOptions {
     @Nullable
     Path keyFile;
 
+    @Option(
+            names = "--quantize",
+            paramLabel = "TYPE",
+            converter = JudgeQuantization.class,
+            description = JudgeQuantization.HELP)
+    Quantization quantization = Quantization.INT8;
+
     /** Loads a local model at once, so that a missing one is reported before the first question. */
     public ProposalAssistant assistant(Writers writers, Consumer<String> progress) {
         return new ProposalAssistant(open(writers, progress), model);
@@ -51,7 +59,8 @@ public final class WriterOptions {
 
     /** The model stays loaded until the command ends. */
     private Writer local(Consumer<String> progress) {
-        LocalModel local = LocalModel.open(model, Runtime.getRuntime().availableProcessors(), progress);
+        LocalModel local =
+                LocalModel.open(model, quantization, Runtime.getRuntime().availableProcessors(), progress);
         return (instruction, material) -> {
             if (material.length() > MAX_LOCAL_CHARACTERS) {
                 throw new JudgeException(
@@ -70,6 +79,10 @@ public final class WriterOptions {
                         "FLAG_INVALID", "--key-file is for an endpoint", "add --endpoint, or leave out --key-file");
             }
             return local(progress);
+        }
+        if (quantization != Quantization.INT8) {
+            throw CliException.users(
+                    "FLAG_INVALID", "--quantize is for a model on this machine", "leave out --endpoint or --quantize");
         }
         try {
             return writers.open(endpoint, model, TextFile.token(keyFile), PATIENCE);

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigUtil;
 import computer.autonet.base.Identity;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.llm.LocalModel;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.genesis.Judiciary;
 import computer.autonet.protocol.law.Law;
@@ -25,10 +26,13 @@ import org.jspecify.annotations.Nullable;
  * @param judge the name under which the model enlists; empty without judges
  * @param source where nodes find the judges' model; empty without judges
  */
-record FirstCourts(List<Identity> others, boolean ownerSits, String judge, String source) {
+record FirstCourts(List<Identity> others, boolean ownerSits, String judge, String source, Quantization quantization) {
     static final String JUDGES_HELP =
             "Give a new network language-model judges, which its nodes run. MODEL is a folder or a "
                     + "Hugging Face name, such as HuggingFaceTB/SmolLM3-3B (a download of 6 GB; each node needs 8 GB of memory).";
+
+    static final String QUANTIZE_HELP =
+            "Round the weights of the judges' model to int8 or int4 (default: ${DEFAULT-VALUE}).";
 
     /** Checks the flags, and downloads nothing. */
     static FirstCourts of(List<String> jurors, boolean judges, Law law) {
@@ -47,7 +51,7 @@ record FirstCourts(List<Identity> others, boolean ownerSits, String judge, Strin
         if (others.size() + (ownerSits ? 1 : 0) > CourtTerms.MAX_NAMED_JURORS) {
             throw new UserError("FLAG_INVALID", "too many jurors", "name at most " + CourtTerms.MAX_NAMED_JURORS);
         }
-        return new FirstCourts(others, ownerSits, "", "");
+        return new FirstCourts(others, ownerSits, "", "", Quantization.INT8);
     }
 
     private static Identity address(String juror) {
@@ -63,29 +67,31 @@ record FirstCourts(List<Identity> others, boolean ownerSits, String judge, Strin
     }
 
     /** Downloads and hashes the model, if one is named. */
-    FirstCourts withJudges(@Nullable String model, Consumer<String> progress) {
+    FirstCourts withJudges(@Nullable String model, Quantization chosen, Consumer<String> progress) {
         if (model == null) {
             return this;
         }
         if (model.isBlank()) {
             throw new UserError("FLAG_INVALID", "--judges names no model", "give a Hugging Face name or a folder");
         }
-        String name = enlistment(model, progress);
+        String name = enlistment(model, chosen, progress);
         return new FirstCourts(
                 others,
                 ownerSits,
                 name,
                 PathNames.isFolder(model)
                         ? Path.of(model).toAbsolutePath().normalize().toString()
-                        : model);
+                        : model,
+                chosen);
     }
 
-    static boolean isJudgeOf(Genesis genesis, String model, Consumer<String> progress) {
-        return genesis.judgesCourt().isPresent() && genesis.judiciary().judge().equals(enlistment(model, progress));
+    static boolean isJudgeOf(Genesis genesis, String model, Quantization chosen, Consumer<String> progress) {
+        return genesis.judgesCourt().isPresent()
+                && genesis.judiciary().judge().equals(enlistment(model, chosen, progress));
     }
 
-    private static String enlistment(String model, Consumer<String> progress) {
-        try (LocalModel opened = LocalModel.open(model, 1, progress)) {
+    private static String enlistment(String model, Quantization chosen, Consumer<String> progress) {
+        try (LocalModel opened = LocalModel.open(model, chosen, 1, progress)) {
             return opened.enlistment().name();
         }
     }
@@ -107,7 +113,8 @@ record FirstCourts(List<Identity> others, boolean ownerSits, String judge, Strin
                 .map(court -> List.of(
                         "# With auto, a node judges proposals, projects and reports with this model.",
                         "autonet.judge-courts = [\"" + court + "\"]",
-                        "autonet.judge-model = " + ConfigUtil.quoteString(source)))
+                        "autonet.judge-model = " + ConfigUtil.quoteString(source),
+                        "autonet.judge-quantize = " + quantization))
                 .orElse(List.of());
     }
 }

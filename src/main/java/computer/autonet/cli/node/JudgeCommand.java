@@ -8,6 +8,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.governance.JudgeQuantization;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Readers;
@@ -23,6 +24,7 @@ import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.LocalModel;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtRules;
 import computer.autonet.protocol.court.CourtState;
@@ -113,6 +115,14 @@ public final class JudgeCommand implements Callable<Integer> {
             description = "A Hugging Face name or a folder; with --endpoint, the model's name there.")
     String model = "";
 
+    @Option(
+            names = "--quantize",
+            paramLabel = "TYPE",
+            converter = JudgeQuantization.class,
+            defaultValue = "int8",
+            description = JudgeQuantization.HELP)
+    Quantization quantization = Quantization.INT8;
+
     @Mixin
     JudgeEndpointOptions asking = new JudgeEndpointOptions();
 
@@ -157,6 +167,10 @@ public final class JudgeCommand implements Callable<Integer> {
         if (!endpoints.isEmpty()) {
             new GivenFlags(output.command).onlyWith("--compute", "--threads");
         }
+        if ((compute || !endpoints.isEmpty()) && quantization != Quantization.INT8) {
+            throw new ParameterException(
+                    output.command.commandLine(), "--quantize has no effect with --endpoint or --compute");
+        }
         if (!compute) {
             asking.check(output.command);
             new GivenFlags(output.command).onlyWith("--endpoint", "--tokens-per-day");
@@ -182,7 +196,7 @@ public final class JudgeCommand implements Callable<Integer> {
                         founded.name() + " admits images, and a model on this machine reads only text",
                         "choose another court, or give the --endpoint of a model with vision");
             }
-            try (LocalModel local = LocalModel.open(model, cores.count(), output::progress)) {
+            try (LocalModel local = LocalModel.open(model, quantization, cores.count(), output::progress)) {
                 Judge judge = local.judge();
                 boolean enlisted = isEnlisted(founded, key, id, judge);
                 ExamRecord.ofUser(local.enlistment(), model).warning(false).ifPresent(this::warn);
@@ -259,7 +273,7 @@ public final class JudgeCommand implements Callable<Integer> {
                     "COURT_UNFIT",
                     "the judges of " + founded.name() + " run "
                             + founded.terms().judge() + ", not " + judge.model(),
-                    "give the court's model as --model, without --endpoint");
+                    "give the court's model as --model, with its --quantize and without --endpoint");
         }
         var juror = founded.jurors().get(key.identity());
         if (juror != null && !juror.model().equals(judge.model())) {
@@ -268,7 +282,7 @@ public final class JudgeCommand implements Callable<Integer> {
                     "this key is enlisted with the model '" + juror.model() + "', so votes of '" + judge.model()
                             + "' would be refused",
                     (ReplayableModel.parse(juror.model()).isPresent()
-                                    ? "give the same model as --model, without --endpoint"
+                                    ? "give the same model as --model, with its --quantize and without --endpoint"
                                     : "give the enlisted name as --model, with its --endpoint")
                             + ", or first run: autonet court resign " + id + " --as " + signer.name());
         }

@@ -11,6 +11,8 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.port.llm.JudgeTranscript;
 import computer.autonet.port.llm.LocalModel;
+import computer.autonet.port.training.Quantization;
+import computer.autonet.port.training.TrainingException;
 import computer.autonet.protocol.trial.ReplayableModel;
 import computer.autonet.protocol.trial.TrialState.Stage;
 import computer.autonet.terminal.Report;
@@ -83,45 +85,78 @@ public final class LocalVoteReplayer implements VoteReplayer {
     private static Map<Vote, Result> replayAll(Request request, List<Vote> votes, Consumer<String> progress) {
         Map<Vote, Result> results = new HashMap<>();
         List<Vote> open = new ArrayList<>(votes);
-        LocalModel.Opener opener = request.model().isPresent() ? LocalModel::open : withoutDownloads(LocalModel::open);
         for (String name : request.model().map(List::of).orElseGet(() -> namedModels(votes))) {
-            if (open.isEmpty()) {
-                break;
+            Optional<CodedException> failure = replayInEachQuantization(request, name, open, results, progress);
+            if (failure.isEmpty() || open.isEmpty()) {
+                continue;
             }
-            try (LocalModel model = opener.open(name, Runtime.getRuntime().availableProcessors(), progress)) {
-                progress.accept("replaying with " + name + "; on a CPU this can take minutes");
-                var replay = new VoteReplay(
-                        request.reasons().session().client(),
-                        request.reasons().reader(),
-                        request.trial(),
-                        model.judge(),
-                        JudgeModelCommand.loader(),
-                        progress);
-                for (Vote vote : List.copyOf(open)) {
-                    if (request.model().isPresent() || hasWeightsOf(vote, model)) {
-                        results.put(vote, replay.replay(vote.seat(), vote.transcript()));
-                    }
-                    if (vote.seat().model().equals(model.enlistment().name())) {
-                        open.remove(vote);
-                    }
-                }
-            } catch (CodedException unusable) {
-                if (request.model().isPresent()) {
-                    throw unusable;
-                }
-                if (!unusable.code().equals(DataException.Reason.MODEL_NOT_FOUND.name())) {
-                    String why = name + " cannot be run: " + unusable.getMessage();
-                    open.forEach(vote -> results.putIfAbsent(vote, notReplayed(why)));
-                }
+            if (request.model().isPresent()) {
+                throw failure.get();
+            }
+            if (!failure.get().code().equals(DataException.Reason.MODEL_NOT_FOUND.name())) {
+                Result result =
+                        notReplayed(name + " cannot be run: " + failure.get().getMessage());
+                open.forEach(vote -> results.put(vote, result));
             }
         }
         return results;
     }
 
+    /** Only the hash of an enlistment tells its quantization. Removes the votes that it replays, and returns the first failure. */
+    private static Optional<CodedException> replayInEachQuantization(
+            Request request, String name, List<Vote> open, Map<Vote, Result> results, Consumer<String> progress) {
+        LocalModel.Opener opener = request.model().isPresent() ? LocalModel::open : withoutDownloads(LocalModel::open);
+        List<CodedException> failures = new ArrayList<>();
+        for (Quantization quantization : LocalModel.QUANTIZATIONS) {
+            if (open.isEmpty()) {
+                break;
+            }
+            try (LocalModel model =
+                    opener.open(name, quantization, Runtime.getRuntime().availableProcessors(), progress)) {
+                if (open.stream().anyMatch(vote -> isOf(vote, model))) {
+                    progress.accept(
+                            "replaying with " + name + " in " + quantization + "; on a CPU this can take minutes");
+                }
+                replayWith(request, model, open, results, progress);
+            } catch (CodedException unusable) {
+                failures.add(unusable);
+                // Only a lack of memory depends on the quantization.
+                if (!unusable.code().equals(TrainingException.Reason.ENGINE_UNAVAILABLE.name())) {
+                    break;
+                }
+            }
+        }
+        return failures.stream().findFirst();
+    }
+
+    private static void replayWith(
+            Request request, LocalModel model, List<Vote> open, Map<Vote, Result> results, Consumer<String> progress) {
+        var replay = new VoteReplay(
+                request.reasons().session().client(),
+                request.reasons().reader(),
+                request.trial(),
+                model.judge(),
+                JudgeModelCommand.loader(),
+                progress);
+        for (Vote vote : List.copyOf(open)) {
+            if (request.model().isPresent() || hasWeightsOf(vote, model)) {
+                results.put(vote, replay.replay(vote.seat(), vote.transcript()));
+            }
+            if (isOf(vote, model)) {
+                open.remove(vote);
+            }
+        }
+    }
+
+    private static boolean isOf(Vote vote, LocalModel model) {
+        return vote.seat().model().equals(model.enlistment().name());
+    }
+
     /** For names from transcripts: a judge must not decide what this machine downloads. */
     static LocalModel.Opener withoutDownloads(LocalModel.Opener opener) {
         // The hub's only notes would speak of a dry run.
-        return (name, threads, progress) -> ModelHub.inDryRun(() -> opener.open(name, threads, note -> {}));
+        return (name, quantization, threads, progress) ->
+                ModelHub.inDryRun(() -> opener.open(name, quantization, threads, note -> {}));
     }
 
     private static boolean hasWeightsOf(Vote vote, LocalModel model) {

@@ -4,9 +4,12 @@ import static computer.autonet.cli.node.NetworkCommand.OWNER;
 import static java.util.Objects.requireNonNullElse;
 
 import computer.autonet.base.HostPort;
+import computer.autonet.cli.governance.JudgeQuantization;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.support.UserError;
+import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.ProfileOption;
 import computer.autonet.terminal.ProfileStore;
@@ -110,6 +113,14 @@ final class NetworkCreateCommand implements Callable<Integer> {
     @Nullable
     String judgeModel;
 
+    @Option(
+            names = "--quantize",
+            paramLabel = "TYPE",
+            converter = JudgeQuantization.class,
+            defaultValue = "int8",
+            description = FirstCourts.QUANTIZE_HELP)
+    Quantization quantization = Quantization.INT8;
+
     @Override
     public Integer call() throws IOException {
         Optional<HostPort> address = Optional.ofNullable(host).map(NetworkSettings::parseHost);
@@ -123,12 +134,13 @@ final class NetworkCreateCommand implements Callable<Integer> {
         String name =
                 requireNonNullElse(displayName, address.map(HostPort::host).orElse("local"));
         List<Allocation> further = allocations.stream().map(Allocation::parse).toList();
+        new GivenFlags(output.command).onlyWith("--judges", "--quantize");
         Law law = NetworkPlan.law(lawChanges);
         FirstCourts people = FirstCourts.of(jurors, judgeModel != null, law);
         new NetworkPlan(name, law, timeDivisor, nodes, further, people, address).check();
         Optional<OwnerProfile> owner = ownerProfile();
         // The download is the last step before writing, so that any other mistake is reported first.
-        FirstCourts courts = people.withJudges(judgeModel, output::progress);
+        FirstCourts courts = people.withJudges(judgeModel, quantization, output::progress);
         var plan = new NetworkPlan(name, law, timeDivisor, nodes, further, courts, address);
 
         Genesis genesis = plan.write(out);

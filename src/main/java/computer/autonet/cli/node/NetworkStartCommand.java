@@ -2,7 +2,9 @@ package computer.autonet.cli.node;
 
 import static java.util.Objects.requireNonNullElse;
 
+import computer.autonet.cli.governance.JudgeQuantization;
 import computer.autonet.codec.LawCodec;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.service.practice.PracticeFolder;
@@ -12,6 +14,7 @@ import computer.autonet.service.practice.PracticeProfile;
 import computer.autonet.service.work.Console;
 import computer.autonet.support.OperatingSystem;
 import computer.autonet.support.UserError;
+import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.ProfileOption;
 import computer.autonet.terminal.ProfileStore;
@@ -80,6 +83,14 @@ final class NetworkStartCommand implements Callable<Integer> {
     @Nullable
     String judgeModel;
 
+    @Option(
+            names = "--quantize",
+            paramLabel = "TYPE",
+            converter = JudgeQuantization.class,
+            defaultValue = "int8",
+            description = FirstCourts.QUANTIZE_HELP)
+    Quantization quantization = Quantization.INT8;
+
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile boolean stopping;
 
@@ -106,6 +117,7 @@ final class NetworkStartCommand implements Callable<Integer> {
     }
 
     private void run(PracticeFolder folder) throws IOException, InterruptedException {
+        new GivenFlags(output.command).onlyWith("--judges", "--quantize");
         Law law = NetworkPlan.law(lawChanges);
         Optional<PracticeLayout> saved = folder.open();
         PracticeLayout layout = layout(saved);
@@ -117,8 +129,8 @@ final class NetworkStartCommand implements Callable<Integer> {
         layout.requireFreePorts();
         Optional<Path> cassandra = layout.isCluster() ? Optional.of(CassandraCommand.installed()) : Optional.empty();
         if (saved.isEmpty()) {
-            FirstCourts courts =
-                    FirstCourts.of(List.of(), judgeModel != null, law).withJudges(judgeModel, output::progress);
+            FirstCourts courts = FirstCourts.of(List.of(), judgeModel != null, law)
+                    .withJudges(judgeModel, quantization, output::progress);
             var plan = new NetworkPlan(
                     "practice", law, NetworkPlan.TRIAL_DIVISOR, layout.nodes(), List.of(), courts, Optional.empty());
             folder.create(layout, plan::write);
@@ -154,8 +166,11 @@ final class NetworkStartCommand implements Callable<Integer> {
         if (nodeNames != null && !nodeNames.equals(saved.nodes())) {
             throw differs(folder, "the nodes " + String.join(",", saved.nodes()), "--nodes");
         }
-        if (judgeModel != null && !FirstCourts.isJudgeOf(genesis(folder), judgeModel, output::progress)) {
-            throw differs(folder, genesis(folder).judgesCourt().isEmpty() ? "no judges" : "another model", "--judges");
+        if (judgeModel != null && !FirstCourts.isJudgeOf(genesis(folder), judgeModel, quantization, output::progress)) {
+            throw differs(
+                    folder,
+                    genesis(folder).judgesCourt().isEmpty() ? "no judges" : "another model or --quantize",
+                    "--judges");
         }
         Map<String, String> has = LawCodec.toText(genesis(folder).law());
         Map<String, String> asked = LawCodec.toText(law);

@@ -10,6 +10,7 @@ import computer.autonet.engine.governance.Certifier;
 import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.llm.LocalModel;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.genesis.Genesis;
@@ -194,10 +195,17 @@ final class RunningNode {
     private AutoJudges judges(AutoJoiner joiner, ProjectWork work, List<ProcessId> courts, Path data) {
         var model = new JudgeModel(
                 config.getString("autonet.judge-model"),
-                (name, progress) -> LocalModel.open(name, ThreadsOption.of(config), progress),
+                (name, progress) -> LocalModel.open(name, judgeQuantization(), ThreadsOption.of(config), progress),
                 Runtime.getRuntime().maxMemory(),
                 bytes -> markets.ifPresent(auto -> auto.leaveRoomFor(bytes)));
         return new AutoJudges(joiner, work, courts, model, new WorkFolder(data.resolve("judgements")), console);
+    }
+
+    private Quantization judgeQuantization() {
+        String name = config.getString("autonet.judge-quantize");
+        return LocalModel.quantization(name)
+                .orElseThrow(() -> new UserError(
+                        "CONFIG_INVALID", "autonet.judge-quantize is '" + name + "'", "write int8 or int4"));
     }
 
     /** A bridge needs certificates even while no project is running. */

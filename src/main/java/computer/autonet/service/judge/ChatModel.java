@@ -15,7 +15,7 @@ import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.language.ToolChat;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeException.Reason;
-import computer.autonet.port.training.Quantization;
+import computer.autonet.port.training.PackedForm;
 import computer.autonet.port.training.SavedModel;
 import java.util.List;
 import java.util.Optional;
@@ -38,13 +38,14 @@ final class ChatModel {
     private @Nullable TextGenerator generator;
     private volatile boolean closed;
 
+    /** Takes a model whose manifest names its quantization. */
     ChatModel(SavedModel saved, int threads) {
-        this.saved = Quantization.INT8.apply(saved);
+        this.saved = saved;
         this.threads = threads;
     }
 
     long weightBytes() {
-        return Quantization.INT8.heldBytes(saved.manifest().frozen());
+        return PackedForm.heldBytes(saved.manifest());
     }
 
     private synchronized TextGenerator generator() {

@@ -4,7 +4,6 @@ import computer.autonet.adapter.llm.LocalJudge;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.trial.ReplayableModel;
@@ -14,6 +13,7 @@ import java.util.stream.IntStream;
 final class ModelHashes {
     private ModelHashes() {}
 
+    /** Takes a model whose manifest names its quantization, which changes the method but not the weights' hash. */
     static ReplayableModel of(SavedModel saved) {
         Commitment weights = Commitment.tagged("autonet/judge/weights/1")
                 .withAll(saved.manifest().frozen().values().stream()
@@ -25,10 +25,7 @@ final class ModelHashes {
             weights.with(adapter.id().hash());
         }
         Commitment model = Commitment.tagged("autonet/judge/model/1").with(weights.hash());
-        Quantization.INT8
-                .apply(saved.manifest())
-                .settings()
-                .forEach((key, value) -> model.with(key).with(value));
+        saved.manifest().settings().forEach((key, value) -> model.with(key).with(value));
         saved.manifest().preprocessing().forEach((file, blob) -> {
             // That file also names where the model came from.
             if (!file.equals(Preprocessing.FILE)) {

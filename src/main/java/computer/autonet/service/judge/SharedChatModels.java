@@ -30,9 +30,10 @@ public final class SharedChatModels implements LocalModel.Opener {
     private record Copy(ChatModel model, Set<Handle> handles) {}
 
     @Override
-    public LocalModel open(String nameOrFolder, int threads, Consumer<String> progress) {
-        SavedModel saved = LanguageModels.load(nameOrFolder, Quantization.INT8, progress);
-        requireChat(nameOrFolder, saved);
+    public LocalModel open(String nameOrFolder, Quantization quantization, int threads, Consumer<String> progress) {
+        SavedModel loaded = LanguageModels.load(nameOrFolder, quantization, progress);
+        requireChat(nameOrFolder, loaded);
+        SavedModel saved = quantization.apply(loaded);
         ReplayableModel name = ModelHashes.of(saved);
         synchronized (OPEN) {
             Copy copy = OPEN.computeIfAbsent(name, absent -> new Copy(new ChatModel(saved, threads), new HashSet<>()));

@@ -122,7 +122,7 @@ final class JudgeSeats implements AutoCloseable {
             announceOnce("none on this node, because autonet.judge-model is empty");
         } else if (knownModel.isPresent()) {
             announceOnce("OTHER_MODEL: its judges run " + wanted + ", and " + model.name() + " is " + knownModel.get()
-                    + "; correct autonet.judge-model, because this node's keys can only abstain");
+                    + "; correct autonet.judge-model or judge-quantize, because this node's keys can only abstain");
         }
         return false;
     }

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.port.llm.LocalModel;
+import computer.autonet.port.training.Quantization;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,7 +34,7 @@ class LocalVoteReplayerTest {
                     home.toString(),
                     "HF_ENDPOINT",
                     "http://127.0.0.1:" + hub.getAddress().getPort());
-            LocalModel.Opener downloading = (name, threads, progress) -> {
+            LocalModel.Opener downloading = (name, quantization, threads, progress) -> {
                 throw new AssertionError(new ModelHub(environment, progress).file(name, ModelHub.CONFIG));
             };
 
@@ -48,7 +49,7 @@ class LocalVoteReplayerTest {
     }
 
     private static void assertNotFound(LocalModel.Opener opener) {
-        assertThatThrownBy(() -> opener.open("stranger/judge", 1, note -> {}))
+        assertThatThrownBy(() -> opener.open("stranger/judge", Quantization.INT8, 1, note -> {}))
                 .isInstanceOf(DataException.class)
                 .hasMessageContaining("MODEL_NOT_FOUND");
     }

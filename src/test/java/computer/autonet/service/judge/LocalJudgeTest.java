@@ -16,6 +16,7 @@ import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.Judge.Brief;
 import computer.autonet.port.llm.JudgeTranscript;
 import computer.autonet.port.llm.LocalModel;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.trial.ReplayableModel;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.TinyJudge;
@@ -162,7 +163,7 @@ class LocalJudgeTest {
     }
 
     private static List<String> transcripts(Path folder, int threads) {
-        try (LocalModel local = LocalModel.open(folder.toString(), threads, note -> {})) {
+        try (LocalModel local = LocalModel.open(folder.toString(), Quantization.INT8, threads, note -> {})) {
             return Stream.of(Judge.Subject.PROPOSAL, Judge.Subject.REPORT, Judge.Subject.DISPUTE)
                     .map(subject -> local.judge().judge(brief(subject, "A text.", List.of("Evidence."))))
                     .map(judgement -> judgement.choice() + " "

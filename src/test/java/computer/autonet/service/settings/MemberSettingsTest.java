@@ -31,7 +31,7 @@ class MemberSettingsTest {
     /** A node may have its own value for each of these, and for all below a name that ends in a dot. */
     private static final String OWN = """
             name data-dir from-spore bridge work work-size project sponsors auto min-pay approved-by max-stake accepted-courts court
-            min-price threads judge-courts judge-model
+            min-price threads judge-courts judge-model judge-quantize
             cluster.host cluster.port cluster.hosts cluster.seeds
             cassandra.username cassandra.password-file cassandra.ca cassandra.verify-hosts
             lease.heartbeat-interval lease.lease-operation-timeout
