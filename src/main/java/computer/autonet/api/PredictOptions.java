@@ -145,7 +145,7 @@ public final class PredictOptions {
         return with(copy -> copy.engine = choice("engine", name, ComputeEngine.values()));
     }
 
-    /** {@code int8} rounds a language model's weights, which halves its memory and changes its text slightly. Default: {@code none}. */
+    /** Rounds a language model's weights, which changes its text a little: {@code int8} halves its memory, and {@code int4} cuts it to a third. Default: {@code none}. */
     public PredictOptions quantize(String type) {
         return with(copy -> copy.quantization = choice("quantize", type, Quantization.values()));
     }

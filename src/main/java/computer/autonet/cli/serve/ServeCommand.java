@@ -85,7 +85,7 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
             names = "--quantize",
             paramLabel = "TYPE",
             description =
-                    "int8 rounds a language model's weights: half the memory, more speed, and slightly different text (default: ${DEFAULT-VALUE}).")
+                    "Round the weights: int8 halves a language model's memory, and int4 cuts it to a third. Both are faster, and change the text a little. Text encoders take only int8 (default: ${DEFAULT-VALUE}).")
     Quantization quantization = Quantization.NONE;
 
     @Option(

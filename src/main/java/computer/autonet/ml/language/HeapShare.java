@@ -1,9 +1,14 @@
 package computer.autonet.ml.language;
 
+import computer.autonet.ml.model.llama.DecoderMemory;
+import computer.autonet.ml.model.llama.DecoderShape;
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.PackedForm;
 import computer.autonet.port.training.Quantization;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
 
 /**
@@ -11,8 +16,18 @@ import java.util.WeakHashMap;
  * The rest is for activations, requests and the garbage collector.
  */
 final class HeapShare implements AutoCloseable {
-    /** A model's frozen weights. */
-    record Weights(Map<String, BlobRef> blobs, Quantization quantization) {}
+    /** A model's frozen weights, which are in the heap unless they are quantized. */
+    record Weights(Map<String, BlobRef> blobs, long heapBytes, long quantizedBytes) {
+        static Weights of(ModelManifest manifest) {
+            Quantization quantization = Quantization.of(manifest);
+            return quantization == Quantization.NONE
+                    ? new Weights(manifest.frozen(), BlobRef.totalSize(manifest.frozen()), 0)
+                    : new Weights(
+                            manifest.frozen(),
+                            0,
+                            DecoderMemory.quantizedBytes(DecoderShape.of(manifest), quantization));
+        }
+    }
 
     private static final Map<HeapShare, Weights> OPEN = new WeakHashMap<>();
 
@@ -35,11 +50,11 @@ final class HeapShare implements AutoCloseable {
 
     /** Models on the same base, such as two rounds of a project, hold its weights once. */
     static long cacheBytes(long heap, Collection<Weights> models) {
-        long weights = models.stream()
-                .distinct()
-                .mapToLong(each -> each.quantization.heldBytes(each.blobs))
-                .sum();
-        return Math.max(0, heap - weights) / 2 / Math.max(1, models.size());
+        Set<Weights> distinct = Set.copyOf(models);
+        long quantized = distinct.stream().mapToLong(Weights::quantizedBytes).sum();
+        long free = Math.min(heap, PackedForm.memoryLimit(heap) - quantized)
+                - distinct.stream().mapToLong(Weights::heapBytes).sum();
+        return Math.max(0, free) / 2 / Math.max(1, models.size());
     }
 
     @Override

@@ -20,8 +20,10 @@ import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.LazyBlobs;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.PackedForm;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
@@ -29,10 +31,12 @@ import computer.autonet.support.UserError;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Loads language models and opens them for generation. */
 public final class LanguageModels {
@@ -94,7 +98,7 @@ public final class LanguageModels {
     }
 
     private static TextGenerator open(SavedModel trained, int threads, ComputeEngine engine, BlobOrigin origin) {
-        SavedModel model = GrpoFamily.withoutEnvironment(Quantization.NONE.apply(trained));
+        SavedModel model = withoutEnvironment(trained);
         if (!generatesText(model.manifest())
                 || !(Preprocessing.from(model.preprocessing()).input() instanceof Preprocessing.CorpusInput input)) {
             throw new GenerationException(
@@ -105,15 +109,56 @@ public final class LanguageModels {
         Quantization quantization = Quantization.of(trained.manifest());
         requireCompatible(quantization, engine);
         var decoder = new LlamaDecoder(
-                engine.apply(new LlamaFamily().openForGeneration(model, quantization, origin, threads), threads),
+                engine.apply(new LlamaFamily().openForGeneration(model, origin, threads), threads),
                 model.parameters().toArray(),
                 threads);
         var tokenizer = new ChatTokenizer(model.preprocessing(), decoder.shape().vocabulary());
         Set<Integer> endTokens = new HashSet<>(input.endTokens());
         tokenizer.endToken().ifPresent(endTokens::add);
-        var batch = new BatchRunner(
-                decoder, threads, new HeapShare.Weights(model.manifest().frozen(), quantization));
+        var batch = new BatchRunner(decoder, threads, HeapShare.Weights.of(model.manifest()));
         return LlamaGenerator.of(batch, tokenizer, endTokens);
+    }
+
+    /** The model as the family {@code llama} reads it, in the same quantization and form. */
+    private static SavedModel withoutEnvironment(SavedModel model) {
+        ModelManifest given = model.manifest();
+        SavedModel plain = GrpoFamily.withoutEnvironment(
+                new SavedModel(PackedForm.unmark(given), model.frozen(), model.preprocessing(), model.parameters()));
+        ModelManifest quantized = Quantization.of(given).apply(plain.manifest());
+        return new SavedModel(
+                PackedForm.isPacked(given) ? PackedForm.mark(quantized) : quantized,
+                plain.frozen(),
+                plain.preprocessing(),
+                plain.parameters());
+    }
+
+    /**
+     * The same quantized model in its {@link PackedForm}, which gives the same answers and is all that a provider needs. The first call
+     * for a model quantizes and hashes its weights. While the result is in use, opening it reads no blob.
+     */
+    public static SavedModel packed(SavedModel model, int threads, BlobOrigin origin) {
+        ModelManifest given = model.manifest();
+        if (Quantization.of(given) == Quantization.NONE) {
+            throw new IllegalArgumentException("only quantized weights have a packed form");
+        }
+        if (PackedForm.isPacked(given)) {
+            return model;
+        }
+        SavedModel plain = withoutEnvironment(model);
+        ModelFamily.Design packed = new LlamaFamily().pack(plain, origin, threads);
+        Map<String, BlobRef> blobs = new TreeMap<>(given.frozen());
+        blobs.keySet().removeAll(plain.manifest().frozen().keySet());
+        blobs.putAll(packed.manifest().frozen());
+        Map<String, Supplier<byte[]>> contents = new TreeMap<>();
+        for (String name : blobs.keySet()) {
+            Map<String, byte[]> source = packed.frozen().containsKey(name) ? packed.frozen() : model.frozen();
+            contents.put(name, () -> Objects.requireNonNull(source.get(name)));
+        }
+        return new SavedModel(
+                PackedForm.mark(given).withFiles(blobs, given.preprocessing()),
+                LazyBlobs.of(contents),
+                model.preprocessing(),
+                model.parameters());
     }
 
     /** Reads and checks prompts as the open model does, without its weights. */

@@ -68,7 +68,7 @@ public record StoredTensor(Encoding encoding, ByteBuffer bytes) {
     }
 
     /** The exponent is in the last two bytes of a value, and is all ones for infinity and NaN. */
-    boolean isFinite() {
+    public boolean isFinite() {
         int exponent = encoding == Encoding.F16 ? 0x7c00 : 0x7f80;
         int width = encoding.width();
         // Eight bytes at a time: adding one to a full exponent carries into the place of the sign.

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -62,6 +63,11 @@ public record DerivedFile(ModelCache cache, Hash key) {
 
     /** Does nothing if the cache has no room or cannot be written. */
     public void write(List<Content> sections) {
+        write("caching the weights", sections);
+    }
+
+    /** The same, for sections whose pieces take long to compute. A file that another process has finished meanwhile is kept. */
+    public void write(String activity, List<Content> sections) {
         long size = aligned((long) ENTRY_BYTES * sections.size())
                 + sections.stream()
                         .mapToLong(section -> aligned(section.length))
@@ -71,9 +77,14 @@ public record DerivedFile(ModelCache cache, Hash key) {
                 return;
             }
             Path draft = path().resolveSibling(path().getFileName() + WholeFile.sharedDraftSuffix(path()));
+            boolean replaces = Files.exists(path());
+            // Ctrl-C runs no finally block.
+            draft.toFile().deleteOnExit();
             try {
-                writeDraft(draft, sections, size);
-                Renames.move(draft, path(), StandardCopyOption.ATOMIC_MOVE);
+                writeDraft(draft, activity, sections, size);
+                if (replaces || !Files.exists(path())) {
+                    Renames.move(draft, path(), StandardCopyOption.ATOMIC_MOVE);
+                }
             } finally {
                 ModelCache.delete(draft);
             }
@@ -95,10 +106,10 @@ public record DerivedFile(ModelCache cache, Hash key) {
         }
     }
 
-    private void writeDraft(Path draft, List<Content> sections, long size) throws IOException {
+    private void writeDraft(Path draft, String activity, List<Content> sections, long size) throws IOException {
         try (var out = FileChannel.open(
                         draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SPARSE);
-                var meter = ProgressMeter.start("caching the weights", size, ProgressMeter.BYTES)) {
+                var meter = ProgressMeter.start(activity, size, ProgressMeter.BYTES)) {
             // Other writers must count the whole size from now on.
             writeFully(out.position(size - 1), ByteBuffer.allocate(1));
             ByteBuffer table =
@@ -110,10 +121,10 @@ public record DerivedFile(ModelCache cache, Hash key) {
                 for (int i = 0; i < section.pieces; i++) {
                     ByteBuffer piece = section.piece.apply(i);
                     checksum.update(piece.duplicate());
+                    meter.advance(piece.remaining());
                     writeFully(out, piece);
                 }
                 table.putLong(section.length).putInt((int) checksum.getValue());
-                meter.advance(section.length);
             }
             writeFully(out.position(0), table.flip());
         }

@@ -95,18 +95,39 @@ public record ModelCache(Path folder, long maxBytes) {
         }
     }
 
-    /** Drafts that a crash has left count and age like blobs. */
-    boolean makeRoom(long size) throws IOException {
+    /** Whether a file of this size would be kept, in place of older ones, once {@code pending} bytes have been written to {@code other}. */
+    public boolean couldHold(long size, Path other, long pending) {
+        try {
+            if (size > maxBytes) {
+                return false;
+            }
+            long used = entries().stream().mapToLong(Entry::size).sum();
+            boolean sameDisk = Files.getFileStore(folder).equals(Files.getFileStore(other));
+            return size <= capacity(used - (sameDisk ? pending : 0));
+        } catch (IOException inaccessible) {
+            return false;
+        }
+    }
+
+    /** The least recently used first. Drafts that a crash has left count and age like blobs. */
+    private List<Entry> entries() throws IOException {
         Folders.createPrivate(folder);
-        List<Entry> entries;
         try (Stream<Path> files = Files.list(folder)) {
-            entries = files.map(file -> new Entry(
+            return files.map(file -> new Entry(
                             file, file.toFile().length(), file.toFile().lastModified()))
                     .sorted(Comparator.comparingLong(Entry::usedMillis))
                     .toList();
         }
+    }
+
+    private long capacity(long used) {
+        return Math.min(maxBytes, used + folder.toFile().getUsableSpace() - RESERVE_BYTES);
+    }
+
+    boolean makeRoom(long size) throws IOException {
+        List<Entry> entries = entries();
         long used = entries.stream().mapToLong(Entry::size).sum();
-        long room = Math.min(maxBytes, used + folder.toFile().getUsableSpace() - RESERVE_BYTES) - size;
+        long room = capacity(used) - size;
         for (int oldest = 0; room >= 0 && used > room && oldest < entries.size(); oldest++) {
             if (delete(entries.get(oldest).file())) {
                 used -= entries.get(oldest).size();

@@ -3,7 +3,6 @@ package computer.autonet.ml.language;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.port.training.BlobRef;
-import computer.autonet.port.training.Quantization;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -11,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** LLAMA-07 */
 class HeapShareTest {
     private static HeapShare.Weights weights(int bytes) {
-        return new HeapShare.Weights(Map.of("001.safetensors", BlobRef.of(new byte[bytes])), Quantization.NONE);
+        return new HeapShare.Weights(Map.of("001.safetensors", BlobRef.of(new byte[bytes])), bytes, 0);
     }
 
     @Test
@@ -25,9 +24,10 @@ class HeapShareTest {
 
     @Test
     void quantizedWeightsLeaveMoreRoomAndAreHeldBesideTheExactOnes() {
-        var quantized = new HeapShare.Weights(weights(640).blobs(), Quantization.INT8);
-        assertThat(HeapShare.cacheBytes(1_330, List.of(quantized))).isEqualTo(500);
-        assertThat(HeapShare.cacheBytes(1_330, List.of(quantized, weights(640))))
-                .isEqualTo(90);
+        var quantized = new HeapShare.Weights(weights(640).blobs(), 0, 400);
+        assertThat(HeapShare.cacheBytes(1_000, List.of(quantized))).isEqualTo(400);
+        assertThat(HeapShare.cacheBytes(1_000, List.of(quantized, weights(640))))
+                .isEqualTo(40);
+        assertThat(HeapShare.cacheBytes(10_000, List.of(quantized))).isEqualTo(5_000);
     }
 }

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** LLAMA-10 */
 class QuantizeOptionTest {
@@ -43,33 +43,34 @@ class QuantizeOptionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void everyFrontEndGivesTheSameQuantizedTextAndOnlyWhenAsked(boolean adapted) throws IOException {
+    @CsvSource({"false, INT8", "true, INT8", "true, INT4"})
+    void everyFrontEndGivesTheSameQuantizedTextAndOnlyWhenAsked(boolean adapted, Quantization type) throws IOException {
         Path base = TinyLlama.write(folder.resolve("base"));
         Path model = adapted ? LanguageReference.randomAdapter(base, List.of(), 0.5, folder.resolve("tuned")) : base;
         String exact = generate(model, Quantization.NONE, 1).text();
-        String rounded = generate(model, Quantization.INT8, 1).text();
+        String rounded = generate(model, type, 1).text();
         assertThat(rounded).isNotEqualTo(exact);
 
-        assertThat(predict(model, "--prompt=Hi").get("text").asText()).isEqualTo(rounded);
-        JsonNode file = predict(model, Files.writeString(folder.resolve("prompts.txt"), "Hi\nHi\n"));
+        assertThat(predict(model, type, "--prompt=Hi").get("text").asText()).isEqualTo(rounded);
+        JsonNode file = predict(model, type, Files.writeString(folder.resolve("prompts.txt"), "Hi\nHi\n"));
         assertThat(file.findValuesAsText("text"))
-                .containsExactly(rounded, generate(model, Quantization.INT8, 2).text());
-        assertThat(file.get("quantize").asText()).isEqualTo("int8");
+                .containsExactly(rounded, generate(model, type, 2).text());
+        assertThat(file.get("quantize").asText()).isEqualTo(type.toString());
 
         PredictOptions options = PredictOptions.defaults().maxTokens(40).temperature(1);
         try (Model loaded = Model.loadLanguageModel(model.toString(), event -> {})) {
-            assertThat(loaded.generate("Hi", options.quantize("int8")).text()).isEqualTo(rounded);
+            assertThat(loaded.generate("Hi", options.quantize(type.toString())).text())
+                    .isEqualTo(rounded);
             assertThat(loaded.generate("Hi", options).text()).isEqualTo(exact);
         }
-        try (var server = ServerUnderTest.start(model, "--quantize=int8", "--threads=3")) {
+        try (var server = ServerUnderTest.start(model, "--quantize=" + type, "--threads=3")) {
             JsonNode answer = server.answer("/completions", "{'prompt':'Hi','max_tokens':40,'top_p':0.9,'seed':1}");
             assertThat(answer.at("/choices/0/text").asText()).isEqualTo(rounded);
         }
     }
 
-    private static JsonNode predict(Path model, Object input) throws IOException {
-        return LocalModels.predict(model, input, "--quantize=int8", "--max-tokens=40", "--temperature=1");
+    private static JsonNode predict(Path model, Quantization type, Object input) throws IOException {
+        return LocalModels.predict(model, input, "--quantize=" + type, "--max-tokens=40", "--temperature=1");
     }
 
     @Test
@@ -107,7 +108,7 @@ class QuantizeOptionTest {
         assertThat(MarketFunction.parse(rounded.toBytes())).isEqualTo(rounded);
         assertThatThrownBy(() -> new LlamaFamily().open(rounded.manifest(), Map.of(), 1))
                 .hasMessageContaining("quantize");
-        byte[] later = new MarketFunction.Model(rounded.manifest().withSetting("quantize", "int4")).toBytes();
+        byte[] later = new MarketFunction.Model(rounded.manifest().withSetting("quantize", "int2")).toBytes();
         assertThatThrownBy(() -> MarketFunction.parse(later)).hasMessageContaining("MODEL_UNSUPPORTED");
     }
 
@@ -122,7 +123,7 @@ class QuantizeOptionTest {
         assertThatThrownBy(() -> ServerUnderTest.start("--market=abcd", "--quantize=int8"))
                 .hasMessageContaining("no effect");
         assertThatThrownBy(() -> ServerUnderTest.start(encoder, "--threads=0")).hasMessageContaining("1 to 64");
-        assertThatThrownBy(() -> PredictOptions.defaults().quantize("int4")).hasMessageContaining("[none, int8]");
+        assertThatThrownBy(() -> PredictOptions.defaults().quantize("int2")).hasMessageContaining("[none, int8, int4]");
         assertThatThrownBy(() -> PredictOptions.defaults().quantize("int8").engine("djl"))
                 .hasMessageContaining("OPTIONS_INVALID");
     }

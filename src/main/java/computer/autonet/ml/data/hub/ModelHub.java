@@ -142,6 +142,10 @@ public final class ModelHub {
         return found.isPresent() ? Optional.of(checked(found.get(), file, Long.MAX_VALUE)) : found;
     }
 
+    void note(String text) {
+        progress.accept(text);
+    }
+
     /** Never asks the Hub. */
     public boolean hasCachedWeights(String model) {
         try {

@@ -12,6 +12,7 @@ import computer.autonet.ml.model.llama.DecoderCheckpoint;
 import computer.autonet.ml.model.llama.DecoderMemory;
 import computer.autonet.ml.model.llama.DecoderShape;
 import computer.autonet.ml.model.llama.LlamaConfig;
+import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.Quantization;
 import java.io.IOException;
@@ -35,7 +36,7 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape,
     private static final String GENERATION_CONFIG = "generation_config.json";
     private static final String TEMPLATE = "chat_template.jinja";
     private static final long MAX_SMALL_FILE_BYTES = 4 << 20;
-    private static final long MAX_WEIGHT_BYTES = 12L << 30;
+    private static final long MAX_WEIGHT_BYTES = 20L << 30;
 
     public PretrainedDecoder(Path folder, String hubName, DecoderShape shape) {
         this(folder, hubName, shape, true);
@@ -52,14 +53,14 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape,
 
     static PretrainedDecoder fetch(String name, ModelHub hub) {
         PretrainedDecoder model = withoutWeights(name, hub);
-        model.fetchWeights(hub);
+        model.fetchWeights(hub, Quantization.NONE);
         return model;
     }
 
     /** Like {@link #fetch}, for a model that must only fit for generation. */
     public static PretrainedDecoder fetchForGeneration(String name, Quantization planned, ModelHub hub) {
         PretrainedDecoder model = withoutWeights(name, hub, config -> DecoderMemory.requireRoom(config, planned));
-        model.fetchWeights(hub);
+        model.fetchWeights(hub, planned);
         return model;
     }
 
@@ -82,10 +83,11 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape,
     /** Fetches the weights, unless this training would not fit the heap or the model lacks a target. */
     public void fetchForTraining(ModelHub hub, int maxTokens, int loraRank, List<String> loraTargets) {
         DecoderMemory.requireRoom(LlamaConfig.read(folder.resolve(ModelHub.CONFIG)), maxTokens, loraRank, loraTargets);
-        fetchWeights(hub);
+        fetchWeights(hub, Quantization.NONE);
     }
 
-    private void fetchWeights(ModelHub hub) {
+    private void fetchWeights(ModelHub hub, Quantization planned) {
+        new DiskRoom(hub, ModelCache.ofUser()).check(this, planned);
         String name = hubName.isEmpty() ? folder.toString() : hubName;
         fetchWeights(name, hub);
         if (PretrainedModel.isEmbeddingDecoder(name, hub)) {

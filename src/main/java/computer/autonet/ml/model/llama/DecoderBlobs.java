@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
@@ -32,9 +33,13 @@ record DecoderBlobs(Map<String, BlobRef> references, Map<String, byte[]> content
     /** A manifest has room for about 140 blobs. */
     static final long MAX_BYTES = 10_000_000_000L;
 
+    /** For weights that are only quantized. Beyond {@link #MAX_BYTES} the blobs are larger, and only {@link PackedBlobs} travel. */
+    static final long MAX_QUANTIZED_BYTES = 2 * MAX_BYTES;
+
     static final int BYTES_PER_BLOB = 32_000_000;
 
-    private static final int VALUES_PER_PART = 4_000_000;
+    static final int VALUES_PER_PART = 4_000_000;
+
     private static final long MAX_BYTES_IN_SMALL_BLOBS = 3_200_000_000L;
     private static final long MAX_BYTES_IN_MEDIUM_BLOBS = 6_500_000_000L;
     private static final int MAX_HASHING_THREADS = 4;
@@ -72,22 +77,29 @@ record DecoderBlobs(Map<String, BlobRef> references, Map<String, byte[]> content
     /** The same, unless {@code cache} has the hashes. */
     static DecoderBlobs encode(DecoderShape decoder, TensorSource source, Optional<DerivedFile> cache) {
         List<List<Piece>> plan = plan(decoder, source);
-        List<Digest> digests = cache.flatMap(file -> readDigests(file, plan.size()))
-                .orElseGet(() -> {
-                    List<Digest> computed = hash(plan, source);
-                    cache.ifPresent(file ->
-                            file.write(computed.stream().map(Digest::content).toList()));
-                    return computed;
-                });
+        return encode(plan.size(), ".safetensors", index -> write(plan.get(index), source), cache);
+    }
+
+    /** The same for any numbered blobs. The function must be thread-safe. */
+    static DecoderBlobs encode(int count, String suffix, IntFunction<byte[]> blob, Optional<DerivedFile> cache) {
+        List<Digest> digests = cache.flatMap(file -> readDigests(file, count)).orElseGet(() -> {
+            List<Digest> computed = hash(count, blob);
+            cache.ifPresent(
+                    file -> file.write(computed.stream().map(Digest::content).toList()));
+            return computed;
+        });
         Map<String, BlobRef> references = new TreeMap<>();
         Map<String, Supplier<byte[]>> suppliers = new TreeMap<>();
-        for (List<Piece> pieces : plan) {
-            Digest digest = digests.get(references.size());
-            String name = String.format(Locale.ROOT, "%03d.safetensors", references.size() + 1);
-            references.put(name, digest.reference);
-            suppliers.put(name, () -> unchanged(write(pieces, source), digest, cache));
+        for (Digest digest : digests) {
+            int index = references.size();
+            references.put(name(index, suffix), digest.reference);
+            suppliers.put(name(index, suffix), () -> unchanged(blob.apply(index), digest, cache));
         }
         return new DecoderBlobs(references, LazyBlobs.keptIfSmall(suppliers, references));
+    }
+
+    static String name(int index, String suffix) {
+        return String.format(Locale.ROOT, "%03d%s", index + 1, suffix);
     }
 
     private static Optional<List<Digest>> readDigests(DerivedFile file, int count) {
@@ -99,11 +111,11 @@ record DecoderBlobs(Map<String, BlobRef> references, Map<String, byte[]> content
     }
 
     /** Each thread holds a blob twice, and together they hold at most half as much as the weights will. */
-    private static List<Digest> hash(List<List<Piece>> plan, TensorSource source) {
-        int threads = Math.min(Math.min(MAX_HASHING_THREADS, Cores.DEFAULT_THREADS), Math.max(1, plan.size() / 4));
-        var digests = new Digest[plan.size()];
-        ParallelPhase.run("hashing the weights", plan.size(), "parts", new ParallelLoop(threads), i -> {
-            byte[] blob = write(plan.get(i), source);
+    private static List<Digest> hash(int count, IntFunction<byte[]> blobs) {
+        int threads = Math.min(Math.min(MAX_HASHING_THREADS, Cores.DEFAULT_THREADS), Math.max(1, count / 4));
+        var digests = new Digest[count];
+        ParallelPhase.run("hashing the weights", count, "parts", new ParallelLoop(threads), i -> {
+            byte[] blob = blobs.apply(i);
             digests[i] = new Digest(BlobRef.of(blob), checksum(blob));
         });
         return List.of(digests);
@@ -144,6 +156,9 @@ record DecoderBlobs(Map<String, BlobRef> references, Map<String, byte[]> content
     }
 
     static int bytesPerBlob(long totalBytes) {
+        if (totalBytes > MAX_BYTES) {
+            return 5 * BYTES_PER_BLOB;
+        }
         if (totalBytes > MAX_BYTES_IN_MEDIUM_BLOBS) {
             return 3 * BYTES_PER_BLOB;
         }

@@ -3,13 +3,16 @@ package computer.autonet.ml.model.llama;
 import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.tensor.DecoderOps;
 import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.Int8Matrix;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.PackedForm;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainingException;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * The heap that a language model needs on the CPU. It refuses one that would not fit, before its weights are fetched, and decides how
@@ -25,6 +28,11 @@ public final class DecoderMemory {
     /** A layer's backward pass holds its activations, their gradients, and an operator's operands and result. */
     private static final int WORKING_LAYERS = 3;
 
+    /** Generation is refused unless the KV caches, which get half of the free memory, have room for this many tokens. */
+    private static final int MIN_CACHED_TOKENS = 512;
+
+    private static final String SMALLER = "a smaller model";
+
     private final DecoderShape shape;
     private final LoraAdapter lora;
     private final long storedBytes;
@@ -33,7 +41,6 @@ public final class DecoderMemory {
 
     /** Takes the size of the frozen weights in their files. */
     DecoderMemory(DecoderShape shape, LoraAdapter lora, long storedBytes) {
-        requireStorable(storedBytes);
         this.shape = shape;
         this.lora = lora;
         this.storedBytes = storedBytes;
@@ -50,6 +57,16 @@ public final class DecoderMemory {
     public static void requireRoom(LlamaConfig config, Quantization quantization) {
         DecoderMemory.of(config, 1, List.of())
                 .requireGeneration(quantization, Runtime.getRuntime().maxMemory());
+    }
+
+    /** The size of a quantized model's tensors, in memory and in the cache. */
+    public static long quantizedBytes(DecoderShape shape, Quantization quantization) {
+        return PackedTensor.totalBytes(PackedTensor.of(shape, quantization));
+    }
+
+    /** The least size of a checkpoint's files. */
+    public static long checkpointBytes(DecoderShape shape) {
+        return Short.BYTES * sumOverMatrices(shape, DecoderBlobs::size);
     }
 
     /**
@@ -90,44 +107,74 @@ public final class DecoderMemory {
                 .sum();
     }
 
-    private static void requireStorable(long storedBytes) {
-        if (storedBytes > DecoderBlobs.MAX_BYTES) {
+    private static void requireStorable(long storedBytes, long limit, Supplier<String> alternative) {
+        if (storedBytes > limit) {
             throw new TrainingException(
                     TrainingException.Reason.RECIPE_INVALID,
                     "the language model has " + storedBytes / 1_000_000 + " MB of weights, and the limit is "
-                            + DecoderBlobs.MAX_BYTES / 1_000_000,
-                    "use a smaller model");
+                            + limit / 1_000_000,
+                    "use " + alternative.get());
         }
     }
 
     void requireTraining(int maxTokens) {
+        requireStorable(storedBytes, DecoderBlobs.MAX_BYTES, () -> SMALLER);
         long needed = minimumHeap(Math.max(LlamaModel.MICRO_BATCH_TOKENS, maxTokens));
-        requireHeap(needed, Runtime.getRuntime().maxMemory(), "a smaller model or --max-tokens");
+        requireHeap(needed, Runtime.getRuntime().maxMemory(), () -> "a smaller model or --max-tokens");
     }
 
-    /** Quantized weights lie outside the heap, but count against its size, which is the user's limit on memory. */
+    /** For weights in the checkpoint's encoding. */
     void requireGeneration(Quantization quantization, long heap) {
-        long quantizedBytes = sumOverMatrices(shape, matrix -> Int8Matrix.byteSize(matrix[0], matrix[1]));
-        long quantized = minimumHeap(quantizedBytes, LlamaModel.MICRO_BATCH_TOKENS);
-        // Quantized matrices are allocated before they are read, and markets admit a model by the size of its blobs.
-        if (quantization == Quantization.INT8
-                && storedBytes < Short.BYTES * sumOverMatrices(shape, DecoderBlobs::size)) {
+        if (quantization == Quantization.NONE) {
+            requireStorable(storedBytes, DecoderBlobs.MAX_BYTES, () -> alternative(heap));
+            requireHeap(minimumHeap(LlamaModel.MICRO_BATCH_TOKENS), heap, () -> alternative(heap));
+            return;
+        }
+        requireStorable(storedBytes, DecoderBlobs.MAX_QUANTIZED_BYTES, () -> SMALLER);
+        // Room for quantized matrices is taken before they are read, and markets admit a model by the size of its
+        // blobs.
+        if (storedBytes < checkpointBytes(shape)) {
             throw ModelSettings.invalid("frozen weights are too small for its dimensions");
         }
-        requireHeap(
-                quantization == Quantization.NONE ? minimumHeap(LlamaModel.MICRO_BATCH_TOKENS) : quantized,
-                heap,
-                quantized <= heap ? "--quantize int8, which needs " + (quantized >> 20) + " MiB" : "a smaller model");
+        requireHeap(quantizedHeap(quantization), heap, () -> alternative(heap));
     }
 
-    private static void requireHeap(long needed, long heap, String alternative) {
+    /** For {@link PackedBlobs}, whose quantization is fixed. */
+    void requirePacked(Quantization quantization, long heap) {
+        requireStorable(checkpointBytes(shape), DecoderBlobs.MAX_QUANTIZED_BYTES, () -> SMALLER);
+        requireHeap(quantizedHeap(quantization), heap, () -> SMALLER);
+    }
+
+    /** The most precise quantization that fits. */
+    private String alternative(long heap) {
+        return Stream.of(Quantization.values())
+                .filter(each -> storedBytes <= DecoderBlobs.MAX_QUANTIZED_BYTES)
+                .filter(each -> each != Quantization.NONE && quantizedHeap(each) <= heap)
+                .max(Comparator.comparingLong(this::quantizedHeap))
+                .map(each -> "--quantize " + each + ", which needs " + (quantizedHeap(each) >> 20) + " MiB")
+                .orElse(SMALLER);
+    }
+
+    /**
+     * Quantized weights lie outside the heap, and both together must stay within {@link PackedForm#memoryLimit}. The blobs that are
+     * being packed are gone before the weights are mapped.
+     */
+    long quantizedHeap(Quantization quantization) {
+        int rows = LlamaModel.MICRO_BATCH_TOKENS;
+        long keysAndValues = 2L * Float.BYTES * shape.layers() * shape.keyWidth() * MIN_CACHED_TOKENS;
+        long working = WORKING_LAYERS * layerBytes(rows) + logitBytes(rows);
+        long running = quantizedBytes(shape, quantization) + keysAndValues + Math.max(keysAndValues, working);
+        return Math.max(running * 5 / 6, working + blobBytes());
+    }
+
+    private static void requireHeap(long needed, long heap, Supplier<String> alternative) {
         if (needed > heap) {
             throw new TrainingException(
                     TrainingException.Reason.ENGINE_UNAVAILABLE,
                     "this language model needs a heap of at least " + (needed >> 20) + " MiB, and there are "
                             + (heap >> 20),
                     "set AUTONET_HEAP=" + (((needed + needed / 8) >> 30) + 1)
-                            + "g if the machine has that much memory, or use " + alternative);
+                            + "g if the machine has that much memory, or use " + alternative.get());
         }
     }
 
@@ -136,11 +183,7 @@ public final class DecoderMemory {
      * the logits: free space may be divided between two generations, and an array must fit into one.
      */
     long minimumHeap(int rows) {
-        return minimumHeap(weightBytes, rows);
-    }
-
-    private long minimumHeap(long weights, int rows) {
-        long live = weights + workingBytes(rows);
+        long live = weightBytes + workingBytes(rows);
         return live + Math.max(live / 5, logitBytes(rows));
     }
 
@@ -151,15 +194,18 @@ public final class DecoderMemory {
     }
 
     private long workingBytes(int rows) {
-        long blobs = BLOBS_IN_FLIGHT * Math.min(storedBytes, DecoderBlobs.bytesPerBlob(storedBytes));
         long layerInputs = (long) shape.layers() * rows * shape.width();
         // Each thread has the weights and the score gradients of a block of queries.
         long attention = 2L * DecoderOps.MAX_KEPT_ATTENTION * rows * shape.keyValueHeads();
         return adapterBytes
-                + blobs
+                + blobBytes()
                 + WORKING_LAYERS * layerBytes(rows)
                 + logitBytes(rows)
                 + Float.BYTES * (layerInputs + attention);
+    }
+
+    private long blobBytes() {
+        return BLOBS_IN_FLIGHT * Math.min(storedBytes, DecoderBlobs.bytesPerBlob(storedBytes));
     }
 
     private long logitBytes(int rows) {

@@ -9,8 +9,10 @@ import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainingException;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -28,10 +30,27 @@ final class DecoderWeights {
 
     private final Map<String, FrozenMatrix> matrices;
     private final Map<String, float[]> vectors;
+    private final List<ByteBuffer> sections;
 
-    DecoderWeights(Map<String, FrozenMatrix> matrices, Map<String, float[]> vectors) {
+    DecoderWeights(Map<String, FrozenMatrix> matrices, Map<String, float[]> vectors, List<ByteBuffer> sections) {
         this.matrices = matrices;
         this.vectors = vectors;
+        this.sections = sections;
+    }
+
+    /** Uses each matrix where it lies, in a direct or mapped buffer. */
+    static DecoderWeights quantized(List<PackedTensor> tensors, List<ByteBuffer> sections) {
+        Map<String, FrozenMatrix> matrices = new HashMap<>();
+        Map<String, float[]> vectors = new HashMap<>();
+        for (int i = 0; i < tensors.size(); i++) {
+            PackedTensor tensor = tensors.get(i);
+            if (tensor.isMatrix()) {
+                matrices.put(tensor.name(), tensor.matrix(sections.get(i)));
+            } else {
+                vectors.put(tensor.name(), new StoredTensor(StoredTensor.Encoding.F32, sections.get(i)).values());
+            }
+        }
+        return new DecoderWeights(matrices, vectors, sections);
     }
 
     /** Reads no blob if these weights are already in memory. The contents must have been checked against their references. */
@@ -42,6 +61,16 @@ final class DecoderWeights {
     /** The same, and reads no blob either if the cache has them. */
     static DecoderWeights open(Key key, Map<String, byte[]> contents, WeightCache cache, int threads) {
         return OPEN.get(key, () -> cache.weights(key, contents, new ParallelLoop(threads)));
+    }
+
+    /** Makes {@link #open} find these weights under a second key. */
+    void shareAs(Key key) {
+        var unused = OPEN.get(key, () -> this);
+    }
+
+    /** The bytes of each {@link PackedTensor}, for absolute reads; none unless the weights are quantized. */
+    List<ByteBuffer> sections() {
+        return sections;
     }
 
     /** A matrix as [outputs, inputs]. */
@@ -85,6 +114,12 @@ final class DecoderWeights {
                 throw ModelSettings.invalid("frozen weights lack tensor " + Safetensors.quote(part.name()));
             }
             return blob.file.stored(part.name(), part.shape());
+        }
+
+        /** A vector as a pass uses it. */
+        float[] takeVector(DecoderTensors tensors, PackedTensor vector) {
+            var part = new DecoderBlobs.Part(vector.name(), new int[] {vector.columns()}, 0);
+            return tensors.inMemory(vector.name(), take(part).values());
         }
 
         void requireEnd() {

@@ -13,6 +13,7 @@ import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily.Hyperparameters;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.PackedForm;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
@@ -145,21 +146,54 @@ public final class LlamaFamily extends ReproducibleFamily {
         return loaded(outline, outline.frozen(), memory, threads);
     }
 
-    /** Like {@link SavedModel#open}, with weights that may be quantized and cached. The result is not for training. */
-    public TrainableModel openForGeneration(
-            SavedModel model, Quantization quantization, BlobOrigin origin, int threads) {
+    /** Like {@link SavedModel#open}, with cached weights that the manifest may call quantized or packed. The result is not for training. */
+    public TrainableModel openForGeneration(SavedModel model, BlobOrigin origin, int threads) {
         KnownAnswer.requireOnce(this);
-        ModelManifest manifest = model.manifest();
-        LlamaModel outline = unloaded(manifest, model.frozen());
+        LlamaModel outline = unloaded(PackedForm.unmark(model.manifest()), model.frozen());
         outline.validate(model.parameters());
-        var key = new DecoderWeights.Key(outline.shape(), manifest.frozen(), quantization);
-        var memory = new DecoderMemory(outline.shape(), outline.lora(), BlobRef.totalSize(manifest.frozen()));
-        memory.requireGeneration(quantization, Runtime.getRuntime().maxMemory());
+        DecoderMemory memory = requireRoom(model.manifest(), outline);
         return loaded(
                 outline,
-                DecoderWeights.open(key, model.frozen(), WeightCache.ofUser(origin), threads),
+                DecoderWeights.open(key(model.manifest()), model.frozen(), WeightCache.ofUser(origin), threads),
                 memory,
                 threads);
+    }
+
+    /** Makes the checks of {@link #openForGeneration} that need no blob. */
+    public void requireRoomForGeneration(ModelManifest manifest) {
+        var unused = requireRoom(manifest, unloaded(PackedForm.unmark(manifest), Map.of()));
+    }
+
+    private static DecoderMemory requireRoom(ModelManifest manifest, LlamaModel outline) {
+        Quantization quantization = Quantization.of(manifest);
+        var memory = new DecoderMemory(outline.shape(), outline.lora(), BlobRef.totalSize(manifest.frozen()));
+        long heap = Runtime.getRuntime().maxMemory();
+        if (!PackedForm.isPacked(manifest) && !PackedBlobs.arePacked(manifest.frozen())) {
+            memory.requireGeneration(quantization, heap);
+        } else if (PackedForm.isPacked(manifest) && quantization != Quantization.NONE) {
+            PackedBlobs.requireSizes(PackedTensor.of(outline.shape(), quantization), manifest.frozen());
+            memory.requirePacked(quantization, heap);
+        } else {
+            throw ModelSettings.invalid("packed weights need the settings packed and quantize");
+        }
+        return memory;
+    }
+
+    /** Quantizes the weights of a manifest that names a quantization and is not packed yet, and returns their packed blobs. */
+    public Design pack(SavedModel model, BlobOrigin origin, int threads) {
+        requireRoomForGeneration(model.manifest());
+        WeightCache cache = WeightCache.ofUser(origin);
+        DecoderWeights.Key key = key(model.manifest());
+        DecoderWeights weights = DecoderWeights.open(key, model.frozen(), cache, threads);
+        DecoderBlobs blobs = cache.packedBlobs(key, weights);
+        ModelManifest packed = PackedForm.mark(model.manifest())
+                .withFiles(blobs.references(), model.manifest().preprocessing());
+        weights.shareAs(key(packed));
+        return new Design(packed, blobs.contents());
+    }
+
+    private static DecoderWeights.Key key(ModelManifest manifest) {
+        return new DecoderWeights.Key(DecoderShape.of(manifest), manifest.frozen(), Quantization.of(manifest));
     }
 
     private static LlamaModel loaded(LlamaModel outline, DecoderWeights weights, DecoderMemory memory, int threads) {

@@ -3,34 +3,42 @@ package computer.autonet.ml.model.llama;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.tensor.FrozenBlocks;
 import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.Int8Matrix;
 import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.WeightFormat;
 import computer.autonet.ml.weights.StoredTensor;
 import computer.autonet.port.file.DerivedFile;
 import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.Quantization;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.support.ProgressMeter;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Keeps the two slow results of opening a language model for inference: the hashes of a checkpoint's blobs, and the packed
- * weights (LLAMA-11).
+ * Keeps the slow results of opening a language model for inference: the hashes of its blobs, and the packed weights (LLAMA-11).
  *
  * @param minBytes smaller models are not cached
  */
 record WeightCache(ModelCache files, BlobOrigin origin, long minBytes) {
     static final WeightCache NONE = new WeightCache(ModelCache.NONE, BlobOrigin.UNKNOWN, Long.MAX_VALUE);
+
+    private static final String PACKING = "packing the weights";
+    private static final String LOADING = "loading the weights";
+    private static final int CACHE_LINE = 64;
+    private static final int SAMPLE_SIZE = 70;
 
     static WeightCache ofUser(BlobOrigin origin) {
         return origin == BlobOrigin.UNKNOWN ? NONE : new WeightCache(ModelCache.ofUser(), origin, 128L << 20);
@@ -43,24 +51,50 @@ record WeightCache(ModelCache files, BlobOrigin origin, long minBytes) {
                 shape, checkpoint, large ? Optional.of(file("hashes/1", shape, checkpoint.stamp())) : Optional.empty());
     }
 
+    /** The packed form of quantized weights that were opened with this key. */
+    DecoderBlobs packedBlobs(DecoderWeights.Key key, DecoderWeights weights) {
+        return PackedBlobs.of(weights, file("packed hashes/1", key));
+    }
+
     DecoderWeights weights(DecoderWeights.Key key, Map<String, byte[]> contents, ParallelLoop loop) {
-        var packer = new WeightPacker(new DecoderWeights.PartStream(contents), key.quantization(), loop);
-        DecoderTensors tensors = key.shape().tensors();
+        Optional<DerivedFile> file = file(PackedBlobs.arePacked(key.blobs()) ? "received/1" : "packed/1", key);
+        List<PackedTensor> tensors = PackedTensor.of(key.shape(), key.quantization());
+        if (key.quantization() == Quantization.NONE) {
+            return file.flatMap(found -> found.read(tensors.size(), sections -> copyToHeap(sections, tensors, loop)))
+                    .orElseGet(() -> packExact(key.shape(), contents, loop, file));
+        }
+        Supplier<List<DerivedFile.Content>> packing = () -> (PackedBlobs.arePacked(key.blobs())
+                        ? new PackedBlobs(contents)
+                        : new StripeQuantizer(key.shape(), contents, loop))
+                .sections(tensors);
+        return DecoderWeights.quantized(
+                tensors,
+                file.flatMap(found -> map(found, tensors.size(), loop).or(() -> {
+                            found.write(PACKING, packing.get());
+                            return map(found, tensors.size(), loop);
+                        }))
+                        .orElseGet(() -> inMemory(packing.get())));
+    }
+
+    private static DecoderWeights packExact(
+            DecoderShape shape, Map<String, byte[]> contents, ParallelLoop loop, Optional<DerivedFile> file) {
+        List<DerivedFile.Content> sections = new ArrayList<>();
+        DecoderWeights weights =
+                new WeightPacker(new DecoderWeights.PartStream(contents), loop).pack(shape, sections::add);
+        file.ifPresent(found -> found.write(sections));
+        return weights;
+    }
+
+    /** Empty for a small model. */
+    private Optional<DerivedFile> file(String kind, DecoderWeights.Key key) {
         if (BlobRef.totalSize(key.blobs()) < minBytes) {
-            return packer.pack(tensors, section -> {});
+            return Optional.empty();
         }
         String blobs = new TreeMap<>(key.blobs())
                 .values().stream()
                         .map(blob -> blob.id().hash().toHex() + " " + blob.size())
                         .collect(Collectors.joining(" "));
-        DerivedFile file = file("packed/1 " + layout(key.quantization()), key.shape(), blobs);
-        return file.read(tensors.shapes().size(), sections -> read(sections, key, loop))
-                .orElseGet(() -> {
-                    List<DerivedFile.Content> sections = new ArrayList<>();
-                    DecoderWeights weights = packer.pack(tensors, sections::add);
-                    file.write(sections);
-                    return weights;
-                });
+        return Optional.of(file(kind + " " + layout(key), key.shape(), blobs));
     }
 
     private DerivedFile file(String kind, DecoderShape shape, String source) {
@@ -69,55 +103,91 @@ record WeightCache(ModelCache files, BlobOrigin origin, long minBytes) {
     }
 
     /** Hashes a packed sample with blocks in BF16, F16 and F32, so that releases that pack differently share no file. */
-    private static Hash layout(Quantization quantization) {
+    private static Hash layout(DecoderWeights.Key key) {
         float[] shifts = {0, 1_024, 0.1f};
-        int size = 70;
-        var packer = new MatrixPacker(size, size, quantization, new ParallelLoop(1));
-        packer.packUpTo(size, (row, target, offset) -> {
-            for (int column = 0; column < size; column++) {
-                target[offset + column] = (31 * row + 17 * column) % 127 - 63 + shifts[row / Int8Matrix.BLOCK_ROWS];
+        FrozenMatrix.RowReader sample = (row, target, offset) -> {
+            for (int column = 0; column < SAMPLE_SIZE; column++) {
+                target[offset + column] = (31 * row + 17 * column) % 127 - 63 + shifts[row / PackedTensor.BLOCK_ROWS];
             }
-        });
-        DerivedFile.Content content = packer.finish().content();
+        };
         MessageDigest digest = Hash.sha256();
-        IntStream.range(0, content.pieces()).mapToObj(content.piece()).forEach(digest::update);
+        if (key.quantization() == Quantization.NONE) {
+            var blocks = new FrozenBlocks(new FrozenMatrix(SAMPLE_SIZE, SAMPLE_SIZE, sample));
+            IntStream.range(0, blocks.pieces()).mapToObj(blocks::piece).forEach(digest::update);
+        }
+        List<WeightFormat> formats = PackedTensor.of(key.shape(), key.quantization()).stream()
+                .flatMap(tensor -> tensor.format().stream())
+                .toList();
+        for (WeightFormat format : new TreeSet<>(formats)) {
+            ByteBuffer packed = ByteBuffer.allocateDirect((int) format.byteSize(SAMPLE_SIZE, SAMPLE_SIZE));
+            format.quantize(SAMPLE_SIZE, SAMPLE_SIZE, sample, packed);
+            digest.update(packed.clear());
+        }
+        if (key.quantization() == Quantization.INT4) {
+            digest.update(formats.toString().getBytes(StandardCharsets.UTF_8));
+        }
         return Hash.of(digest.digest());
     }
 
-    /** Quantized matrices are mapped, and everything else is copied to the heap. */
-    private static DecoderWeights read(DerivedFile.Sections sections, DecoderWeights.Key key, ParallelLoop loop) {
-        var tensors = List.copyOf(heldShapes(key.shape().tensors()).entrySet());
+    private static DecoderWeights copyToHeap(
+            DerivedFile.Sections sections, List<PackedTensor> tensors, ParallelLoop loop) {
         Map<String, FrozenMatrix> matrices = new ConcurrentHashMap<>();
         Map<String, float[]> vectors = new ConcurrentHashMap<>();
-        ParallelPhase.run("loading the weights", tensors.size(), "tensors", loop, i -> {
-            String name = tensors.get(i).getKey();
-            int[] shape = tensors.get(i).getValue();
-            if (shape.length == 1) {
-                vectors.put(name, sections.parse(i, next -> floats(next.apply(Float.BYTES * shape[0]))));
-            } else if (key.quantization() == Quantization.NONE) {
-                matrices.put(name, sections.parse(i, next -> FrozenBlocks.read(shape[0], shape[1], next)));
+        ParallelPhase.run(LOADING, tensors.size(), "tensors", loop, i -> {
+            PackedTensor tensor = tensors.get(i);
+            if (tensor.isMatrix()) {
+                matrices.put(
+                        tensor.name(),
+                        sections.parse(i, next -> FrozenBlocks.read(tensor.rows(), tensor.columns(), next)));
             } else {
-                sections.verify(i);
+                vectors.put(
+                        tensor.name(),
+                        sections.parse(
+                                i,
+                                next -> new StoredTensor(StoredTensor.Encoding.F32, next.apply(tensor.bytes()))
+                                        .values()));
             }
         });
-        for (int i = 0; i < tensors.size(); i++) {
-            int[] shape = tensors.get(i).getValue();
-            if (shape.length == 2 && key.quantization() == Quantization.INT8) {
-                matrices.put(tensors.get(i).getKey(), FrozenMatrix.ofInt8(shape[0], shape[1], sections.map(i)));
+        return new DecoderWeights(matrices, vectors, List.of());
+    }
+
+    /** Empty unless all sections are sound. */
+    private static Optional<List<ByteBuffer>> map(DerivedFile file, int count, ParallelLoop loop) {
+        return file.read(count, sections -> {
+            ParallelPhase.run(LOADING, count, "tensors", loop, sections::verify);
+            return IntStream.range(0, count).mapToObj(sections::map).toList();
+        });
+    }
+
+    private static List<ByteBuffer> inMemory(List<DerivedFile.Content> sections) {
+        List<ByteBuffer> buffers = new ArrayList<>();
+        long size = sections.stream().mapToLong(DerivedFile.Content::length).sum();
+        try (var meter = ProgressMeter.start(PACKING, size, ProgressMeter.BYTES)) {
+            for (DerivedFile.Content section : sections) {
+                ByteBuffer buffer = allocate(Math.toIntExact(section.length()));
+                for (int i = 0; i < section.pieces(); i++) {
+                    ByteBuffer piece = section.piece().apply(i);
+                    meter.advance(piece.remaining());
+                    buffer.put(piece);
+                }
+                buffers.add(buffer.flip());
             }
         }
-        return new DecoderWeights(matrices, vectors);
+        return buffers;
     }
 
-    private static float[] floats(ByteBuffer bytes) {
-        return new StoredTensor(StoredTensor.Encoding.F32, bytes).values();
-    }
-
-    /** With each matrix as [outputs, inputs]. */
-    private static Map<String, int[]> heldShapes(DecoderTensors tensors) {
-        Map<String, int[]> shapes = new LinkedHashMap<>(tensors.shapes());
-        shapes.replaceAll((name, shape) ->
-                shape.length == 2 && tensors.isTransposed(name) ? new int[] {shape[1], shape[0]} : shape);
-        return shapes;
+    /** The JVM allows as much memory outside the heap as inside. */
+    private static ByteBuffer allocate(int bytes) {
+        try {
+            return ByteBuffer.allocateDirect(bytes + 2 * CACHE_LINE)
+                    .alignedSlice(CACHE_LINE)
+                    .limit(bytes);
+        } catch (OutOfMemoryError e) {
+            throw new TrainingException(
+                    TrainingException.Reason.ENGINE_UNAVAILABLE,
+                    "the quantized weights do not fit in memory",
+                    "make room for them in the cache on disk, raise AUTONET_HEAP, or open fewer models",
+                    e);
+        }
     }
 }

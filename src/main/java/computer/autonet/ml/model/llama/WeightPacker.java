@@ -11,65 +11,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Packs a decoder's frozen tensors as its {@link DecoderBlobs} are read, and keeps no blob. */
-record WeightPacker(DecoderWeights.PartStream stream, Quantization quantization, ParallelLoop loop) {
+/** Packs a decoder's frozen tensors into the heap, without rounding, as its {@link DecoderBlobs} are read. It keeps no blob. */
+record WeightPacker(DecoderWeights.PartStream stream, ParallelLoop loop) {
     /** Also passes each tensor's form in the {@link WeightCache} to {@code sections}, in order. */
-    DecoderWeights pack(DecoderTensors tensors, Consumer<DerivedFile.Content> sections) {
+    DecoderWeights pack(DecoderShape shape, Consumer<DerivedFile.Content> sections) {
         Map<String, FrozenMatrix> matrices = new HashMap<>();
         Map<String, float[]> vectors = new HashMap<>();
-        long size =
-                tensors.shapes().values().stream().mapToLong(WeightPacker::rows).sum();
+        DecoderTensors stored = shape.tensors();
+        List<PackedTensor> tensors = PackedTensor.of(shape, Quantization.NONE);
+        long size = tensors.stream().mapToLong(PackedTensor::rows).sum();
         try (var meter = ProgressMeter.start("loading the weights", size, "rows")) {
-            tensors.shapes()
-                    .forEach((name, shape) -> meter.run(rows(shape), () -> {
-                        List<DecoderBlobs.Part> parts = DecoderBlobs.parts(name, shape);
-                        if (shape.length == 1) {
-                            float[] values = tensors.inMemory(
-                                    name, stream.take(parts.get(0)).values());
-                            vectors.put(name, values);
-                            sections.accept(DerivedFile.Content.of(
-                                    StoredTensor.of(values).bytes()));
-                            return;
-                        }
-                        MatrixPacker.Packed packed = tensors.isTransposed(name)
-                                ? transposed(shape[0], shape[1], parts)
-                                : matrix(shape[0], shape[1], parts);
-                        matrices.put(name, packed.matrix());
-                        sections.accept(packed.content());
-                    }));
+            tensors.forEach(tensor -> meter.run(tensor.rows(), () -> {
+                if (tensor.isMatrix()) {
+                    MatrixPacker.Packed packed = matrix(stored, tensor);
+                    matrices.put(tensor.name(), packed.matrix());
+                    sections.accept(packed.content());
+                } else {
+                    float[] values = stream.takeVector(stored, tensor);
+                    vectors.put(tensor.name(), values);
+                    sections.accept(
+                            DerivedFile.Content.of(StoredTensor.of(values).bytes()));
+                }
+            }));
         }
         stream.requireEnd();
-        return new DecoderWeights(matrices, vectors);
+        return new DecoderWeights(matrices, vectors, List.of());
     }
 
-    private static int rows(int[] shape) {
-        return shape.length == 1 ? 1 : shape[0];
-    }
-
-    /** A block of rows may begin in the previous part. */
-    private MatrixPacker.Packed matrix(int rows, int columns, List<DecoderBlobs.Part> parts) {
-        var packer = new MatrixPacker(rows, columns, quantization, loop);
-        int each = parts.get(0).shape()[0];
-        var lastTwo = new StoredTensor[2];
-        for (int i = 0; i < parts.size(); i++) {
-            lastTwo[i % 2] = stream.take(parts.get(i));
-            packer.packUpTo(
-                    Math.min(rows, (i + 1) * each),
-                    (row, target, offset) ->
-                            lastTwo[row / each % 2].decode(row % each * columns, columns, target, offset));
+    private MatrixPacker.Packed matrix(DecoderTensors stored, PackedTensor tensor) {
+        var packer = new MatrixPacker(tensor.columns(), loop);
+        MatrixRows rows = MatrixRows.of(stream, stored, tensor);
+        for (int end = 0; end < tensor.rows(); ) {
+            end = Math.min(tensor.rows(), end + tensor.stripeRows());
+            packer.packUpTo(end, rows.upTo(end));
         }
-        return packer.finish();
-    }
-
-    private MatrixPacker.Packed transposed(int inputs, int outputs, List<DecoderBlobs.Part> parts) {
-        float[] values = new float[inputs * outputs];
-        parts.forEach(part -> stream.take(part).decode(0, DecoderBlobs.size(part.shape()), values, part.first()));
-        var packer = new MatrixPacker(outputs, inputs, quantization, loop);
-        packer.packUpTo(outputs, (output, target, offset) -> {
-            for (int input = 0; input < inputs; input++) {
-                target[offset + input] = values[input * outputs + output];
-            }
-        });
         return packer.finish();
     }
 }

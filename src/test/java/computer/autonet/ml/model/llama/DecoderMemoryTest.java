@@ -67,6 +67,8 @@ class DecoderMemoryTest {
         assertThatThrownBy(() -> memory.requireGeneration(Quantization.NONE, 5L << 29))
                 .hasMessageContainingAll("AUTONET_HEAP=4g", "--quantize int8");
         assertThatThrownBy(() -> memory.requireGeneration(Quantization.INT8, 1L << 30))
+                .hasMessageContaining("--quantize int4");
+        assertThatThrownBy(() -> memory.requireGeneration(Quantization.INT4, 1L << 29))
                 .hasMessageEndingWith("a smaller model");
     }
 

@@ -8,8 +8,8 @@ import computer.autonet.base.Hash;
 import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.tensor.FrozenBlocks;
 import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.Int8Matrix;
 import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.WeightFormat;
 import computer.autonet.ml.weights.StoredTensor;
 import computer.autonet.port.file.DerivedFile;
 import computer.autonet.port.file.ModelCache;
@@ -65,7 +65,7 @@ class WeightCacheTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NONE, LLAMA", "INT8, LLAMA", "NONE, GPT2", "INT8, GPT2"})
+    @CsvSource({"NONE, LLAMA", "INT8, LLAMA", "NONE, GPT2", "INT8, GPT2", "INT4, LLAMA", "INT4, GPT2"})
     void aSecondStartReadsNoBlobAndADamagedFileIsRebuilt(Quantization quantization, Architecture architecture)
             throws IOException {
         var shape = new DecoderShape(1, 36, 2, 2, 18, 70, 1_000, 7, 1e-5f, true, true, architecture, 0);
@@ -143,9 +143,9 @@ class WeightCacheTest {
 
         for (int row : new int[] {0, 15_615, 15_616, 31_231, 31_249, 31_250, 31_299}) {
             StoredTensor values = source.read(shape.head(), new int[] {31_300, 128}, row * 128, 128);
-            ByteBuffer alone = ByteBuffer.allocateDirect((int) Int8Matrix.byteSize(1, 128));
-            Int8Matrix.quantize(1, 128, (first, target, at) -> values.decode(0, 128, target, at), alone);
-            assertThat(packed.select(row).values()).isEqualTo(values(FrozenMatrix.ofInt8(1, 128, alone.flip())));
+            ByteBuffer alone = ByteBuffer.allocateDirect((int) WeightFormat.INT8.byteSize(1, 128));
+            WeightFormat.INT8.quantize(1, 128, (first, target, at) -> values.decode(0, 128, target, at), alone);
+            assertThat(packed.select(row).values()).isEqualTo(values(WeightFormat.INT8.view(1, 128, alone.flip())));
         }
     }
 
