@@ -113,6 +113,7 @@ final class RunningNode {
                 node.awareness()::fresh,
                 new WorkReporter(console, false));
         engine.acceptCourts(courts);
+        engine.joins(policy.isPresent());
         var snapshot = new SnapshotDatabase(data.resolve("certified"));
         var certifier = new Certifier(node.client(), engine::members, node.awareness()::fresh, snapshot)
                 .sharing(engine.committee());
