@@ -2,7 +2,7 @@
 #include "integers.h"
 
 enum { GROUP = 32, STEPS = GROUP / 4, GROUP_BYTES = (1 + STEPS) * LINE, GROUP_WORDS = STEPS + 1, MAX_INPUT = 127 };
-enum { TILE_ROWS = 4, STREAMS = 4, AHEAD = 4096 };
+enum { TILE_ROWS = 4, STREAMS = 2, AHEAD = 8192 };
 
 #include "quantized.h"
 

@@ -2,6 +2,7 @@ package computer.autonet.app.bench;
 
 import static computer.autonet.support.JsonMappers.PRETTY_JSON;
 
+import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.support.OperatingSystem;
 import computer.autonet.support.UserError;
@@ -46,8 +47,10 @@ import picocli.CommandLine.Parameters;
             "replay       CPU time of a training run, and of a coordinator's replay of sampled segments",
             "train        matrix products, training steps and generation beside PyTorch; verification cost",
             "serve        SmolLM2-135M through serve beside llama.cpp; downloads it, so only if named",
-            "int8         SmolLM2-1.7B with 8-bit weights beside llama.cpp: start, memory and speed;",
+            "int8, int4   SmolLM2-1.7B with quantized weights beside llama.cpp: start, memory and speed;",
             "             needs a checkout, Linux and 8 GB of disk, so only if named",
+            "int4-loss    loss of two models with 4-bit weights beside llama.cpp's Q4_0; needs a checkout,",
+            "             Linux, the data, 12 GB of memory and 25 GB of disk, so only if named",
             "heads        predict with a reranker and a classifier beside ONNX Runtime, 200 rows per",
             "             --seconds; needs a checkout and downloads them, so only if named",
             "federation   secure sums on Adult beside Flower's SecAgg+; needs the data, so only if named",
@@ -104,7 +107,9 @@ public final class BenchCommand implements Callable<Integer> {
                 new Rounds(),
                 new SettlementBenchmark(),
                 new ServingBenchmark(),
-                new Int8Benchmark(),
+                QuantizedBenchmark.speed(Quantization.INT8),
+                QuantizedBenchmark.speed(Quantization.INT4),
+                QuantizedBenchmark.loss(),
                 new HeadsBenchmark(),
                 new PythonBenchmark(Optional.ofNullable(baseline)),
                 new InstallBenchmark(),
@@ -132,7 +137,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "NAME",
             arity = "0..*",
             description =
-                    "What to measure; default: all but batch, bounty, cloud, explain, federation, heads, history, install, int8, proofs, python, scale, serve, settle and study.")
+                    "What to measure; default: all but batch, bounty, cloud, explain, federation, heads, history, install, int4, int4-loss, int8, proofs, python, scale, serve, settle and study.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -260,7 +265,7 @@ public final class BenchCommand implements Callable<Integer> {
                             || benchmark instanceof ProofsBenchmark
                             || benchmark instanceof InstallBenchmark
                             || benchmark instanceof ServingBenchmark
-                            || benchmark instanceof Int8Benchmark
+                            || benchmark instanceof QuantizedBenchmark
                             || benchmark instanceof HeadsBenchmark
                             || benchmark instanceof SettlementBenchmark))
                     .toList();

@@ -80,7 +80,8 @@ final class KernelComparison {
             new Trial(2, 9, 24, Values.SUBNORMAL, FrozenBlock.Format.F16, 2),
             new Trial(1, 3, 129, Values.ORDINARY, FrozenBlock.Format.BF16, 3),
             new Trial(3, 1, 17, Values.SIGNED_ZEROS, FrozenBlock.Format.BF16, 4),
-            new Trial(4, 2, 17, Values.EXTREME, FrozenBlock.Format.F32, 5)
+            new Trial(4, 2, 17, Values.EXTREME, FrozenBlock.Format.F32, 5),
+            new Trial(1, 70, 2, Values.ORDINARY, FrozenBlock.Format.BF16, 6)
         };
         for (Trial trial : trials) {
             Optional<String> difference = new KernelComparison(trial).difference(kernels, ParallelLoop.SERIAL);

@@ -1,9 +1,10 @@
-"""The llama.cpp side of `autonet bench serve` and `int8`, through llama-cpp-python.
+"""The llama.cpp side of Autonet's benchmarks, through llama-cpp-python.
 
 Reads one JSON array per line, a method of Peer with its arguments, and prints the
 number that it returns. Workloads return elapsed seconds.
 """
 
+import ctypes
 import itertools
 import json
 import logging
@@ -38,7 +39,7 @@ def read_bf16(file: Path) -> dict[str, np.ndarray]:
 
 
 def write_gguf(folder: Path, target: Path, kind: str) -> None:
-    """Converts a Llama checkpoint, without its tokenizer."""
+    """Converts a Llama or SmolLM3 checkpoint to F16 or BF16, without its tokenizer."""
     # Imported here, so that it does not count in the time to start.
     import gguf
 
@@ -46,7 +47,7 @@ def write_gguf(folder: Path, target: Path, kind: str) -> None:
     layers = config["num_hidden_layers"]
     heads = config["num_attention_heads"]
     head_size = config["hidden_size"] // heads
-    model = gguf.GGUFWriter(target, "llama")
+    model = gguf.GGUFWriter(target, config["model_type"])
     model.add_context_length(config["max_position_embeddings"])
     model.add_embedding_length(config["hidden_size"])
     model.add_feed_forward_length(config["intermediate_size"])
@@ -58,9 +59,10 @@ def write_gguf(folder: Path, target: Path, kind: str) -> None:
     model.add_vocab_size(config["vocab_size"])
     model.add_tokenizer_model("none")
     names = gguf.get_tensor_name_map(gguf.MODEL_ARCH.LLAMA, layers)
-    for source, stored in read_bf16(folder / "model.safetensors").items():
+    shards = (read_bf16(file).items() for file in sorted(folder.glob("*.safetensors")))
+    for source, stored in itertools.chain.from_iterable(shards):
         name = names.get_name(source, try_suffixes=(".weight",))
-        bits = np.array(stored)
+        bits = np.asarray(stored)
         if "q_proj" in source or "k_proj" in source:
             # llama.cpp rotates adjacent values, and transformers the halves of a head.
             halves = bits.reshape(-1, 2, head_size // 2, bits.shape[1])
@@ -98,6 +100,15 @@ class Peer:
         write_gguf(Path(folder), Path(file), kind)
         return 0
 
+    def quantize(self, source: str, target: str, kind: str) -> float:
+        """As llama-quantize does, which keeps some matrices in wider formats."""
+        options = llama.llama_model_quantize_default_params()
+        options.ftype = getattr(llama, f"LLAMA_FTYPE_MOSTLY_{kind}")
+        files = bytes(Path(source)), bytes(Path(target))
+        if llama.llama_model_quantize(*files, ctypes.byref(options)) != 0:
+            raise RuntimeError("llama_model_quantize failed")
+        return 0
+
     def choose_variant(self, folder: str, scratch: str, threads: int) -> float:
         """Writes the GGUF files, and returns the index of the fastest variant."""
         for kind in {kind for kind, _ in VARIANTS}:
@@ -116,47 +127,63 @@ class Peer:
         return self.load_file(file, threads, {"flash_attn_type": int(flash)})
 
     def load_file(self, file: str, threads: int, settings: dict[str, int]) -> float:
-        self.model = llama.llama_model_load_from_file(
-            bytes(Path(file)), llama.llama_model_default_params()
-        )
+        loading = llama.llama_model_default_params()
         options = llama.llama_context_default_params()
         options.n_ctx = options.n_batch = CONTEXT
         options.n_seq_max = MAX_STREAMS
         options.kv_unified = True
         options.n_threads = options.n_threads_batch = threads
         for name, value in settings.items():
-            if not hasattr(options, name):
+            owner = loading if hasattr(loading, name) else options
+            if not hasattr(owner, name):
                 sys.exit(f"llama-cpp-python has no option {name}; upgrade it")
-            setattr(options, name, value)
+            setattr(owner, name, value)
+        self.model = llama.llama_model_load_from_file(bytes(Path(file)), loading)
         self.context = llama.llama_init_from_model(self.model, options)
         vocabulary = llama.llama_model_get_vocab(self.model)
         self.vocabulary = llama.llama_vocab_n_tokens(vocabulary)
         return 0
 
-    def decode(self, inputs: list[list[int]]) -> list[list[int]]:
-        """Appends tokens to the first sequences, and returns each one's best next."""
-        batch, row, last_rows = self.batch, 0, []
+    def logits(self, inputs: list[list[int]], every: bool) -> list[np.ndarray]:
+        """Appends tokens to the first sequences. Scores every token, or each last."""
+        batch, row = self.batch, 0
         for sequence, tokens in enumerate(inputs):
             for token in tokens:
                 batch.token[row] = token
                 batch.pos[row] = self.lengths[sequence]
                 batch.n_seq_id[row] = 1
                 batch.seq_id[row][0] = sequence
-                batch.logits[row] = False
+                batch.logits[row] = every
                 self.lengths[sequence] += 1
                 row += 1
             batch.logits[row - 1] = True
-            last_rows.append(row - 1)
         batch.n_tokens = row
         if llama.llama_decode(self.context, batch) != 0:
             raise RuntimeError("llama_decode failed")
-        logits = (llama.llama_get_logits_ith(self.context, i) for i in last_rows)
-        shape = (self.vocabulary,)
-        return [[int(np.ctypeslib.as_array(each, shape).argmax())] for each in logits]
+        rows = (i for i in range(row) if batch.logits[i])
+        logits = (llama.llama_get_logits_ith(self.context, i) for i in rows)
+        return [np.ctypeslib.as_array(each, (self.vocabulary,)) for each in logits]
 
-    def streams(self, count: int, prompt_tokens: int, new_tokens: int) -> float:
+    def decode(self, inputs: list[list[int]]) -> list[list[int]]:
+        """The best next token of each sequence."""
+        return [[int(each.argmax())] for each in self.logits(inputs, every=False)]
+
+    def clear(self) -> None:
         llama.llama_memory_clear(llama.llama_get_memory(self.context), False)
         self.lengths = [0] * MAX_STREAMS
+
+    def loss(self, tokens: list[int]) -> float:
+        """The mean cross entropy of all tokens but the first."""
+        self.clear()
+        total = 0.0
+        rows = self.logits([tokens[:-1]], every=True)
+        for logits, token in zip(rows, tokens[1:], strict=True):
+            shifted = logits - logits.max()
+            total += np.log(np.exp(shifted).sum(dtype=np.float64)) - shifted[token]
+        return float(total / len(rows))
+
+    def streams(self, count: int, prompt_tokens: int, new_tokens: int) -> float:
+        self.clear()
         return self.extend(count, prompt_tokens, new_tokens)
 
     def extend(self, count: int, prompt_tokens: int, new_tokens: int) -> float:

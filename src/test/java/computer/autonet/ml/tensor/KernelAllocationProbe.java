@@ -36,6 +36,8 @@ final class KernelAllocationProbe {
         measure("int8Row", () -> int8.sumRow(0, words, c));
         measure("int8Widen", () -> VectorRoundedInputs.widen(words, c));
         measure("int8Scale", () -> int8.addScaled(0, 8, words, a, c));
+        measure("int4Widen", () -> VectorInt4Levels.widen(words, c));
+        measure("int4Row", () -> VectorInt4Levels.sumRow(a, 0, b, c));
         measure("pack", () -> kernels.pack(matrix, c));
         measure("exp", () -> kernels.exp(c, 0, LENGTH));
         measure("addTo", () -> kernels.addTo(a, 0, c, 0, LENGTH));

@@ -1,6 +1,7 @@
-"""`autonet bench int8`: serve with 8-bit weights beside llama.cpp's Q8_0.
+"""`autonet bench int8` and `int4`: serve with quantized weights beside llama.cpp.
 
-Usage: int8_benchmark.py MODEL_FOLDER SCRATCH [RUNS], with a SmolLM2 model, on Linux.
+Usage: quantized_benchmark.py QUANTIZATION SCRATCH NAME=MODEL_FOLDER [RUNS], with a
+SmolLM2 model, on Linux. GGUF files that SCRATCH already has are used.
 Prints the figures as JSON. Times are elapsed, include the prompt, and are medians.
 Runs of a workload alternate. Prompts are random, so that none is cached.
 """
@@ -13,10 +14,10 @@ import subprocess
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
+from contextlib import ExitStack, closing
 from pathlib import Path
-from statistics import median
-from typing import NamedTuple
+from statistics import fmean, median
+from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
 HOME = Path(__file__).resolve().parents[3]
@@ -24,6 +25,10 @@ PEER = HOME / "src/main/resources/computer/autonet/app/bench/llama_cpp_peer.py"
 THREADS = min(8, len(os.sched_getaffinity(0)))
 END_TOKEN = "2"
 ORDINARY_TOKENS = range(100, 49_000)
+# Ratios are against the fastest of these formats, and for memory against the last.
+PEER_FORMATS = {"int8": ["Q8_0"], "int4": ["Q4_0", "Q4_K_M"]}
+# llama.cpp's ways to load. Mapped weights that it repacks would be resident twice.
+READ, MAPPED = 0, 1
 
 Options = dict[str, int]
 Figures = dict[str, float | str]
@@ -42,6 +47,7 @@ class Workload(NamedTuple):
         context = self.streams * (self.prompt_tokens + self.new_tokens)
         return [
             {
+                "load_mode": READ,
                 "n_ctx": max(256, context),
                 "n_seq_max": self.streams,
                 "flash_attn_type": flash,
@@ -87,12 +93,28 @@ class Child:
 
 
 class Server(Child):
-    def __init__(self, model: str) -> None:
-        options = ["--quantize=int8", f"--threads={THREADS}", "--port=0"]
+    def __init__(self, model: str, quantization: str) -> None:
+        options = [f"--quantize={quantization}", f"--threads={THREADS}", "--port=0"]
         super().__init__(str(HOME / "autonet"), "serve", model, *options)
         while not (line := self.read_line()).startswith("listening"):
             pass
         self.url = urlsplit(line.split()[1])
+
+    def post(self, request: dict[str, object]) -> Any:
+        headers = {"Content-Type": "application/json"}
+        with closing(http.client.HTTPConnection(self.url.netloc, timeout=900)) as link:
+            link.request("POST", "/v1/completions", json.dumps(request), headers)
+            return json.load(link.getresponse())
+
+    def loss(self, tokens: list[int]) -> float:
+        """The mean cross entropy of all tokens but the first."""
+        request = {"prompt": tokens, "max_tokens": 0, "echo": True, "logprobs": 0}
+        answer = self.post(request)
+        if "choices" not in answer:
+            raise RuntimeError(f"a refusal: {answer}")
+        scores = answer["choices"][0]["logprobs"]["token_logprobs"]
+        assert len(scores) == len(tokens)
+        return -fmean(scores[1:])
 
     def complete(self, work: Workload) -> None:
         request = {
@@ -101,10 +123,7 @@ class Server(Child):
             "temperature": 0,
             "logit_bias": {END_TOKEN: -100},
         }
-        headers = {"Content-Type": "application/json"}
-        with closing(http.client.HTTPConnection(self.url.netloc, timeout=300)) as link:
-            link.request("POST", "/v1/completions", json.dumps(request), headers)
-            answer = json.load(link.getresponse())
+        answer = self.post(request)
         if answer.get("usage", {}).get("completion_tokens") != work.new_tokens:
             raise RuntimeError(f"an incomplete answer: {answer}")
 
@@ -141,14 +160,19 @@ def first_token_seconds(child: Server | Peer) -> float:
         return time.perf_counter() - child.started
 
 
-def starts(model: str, file: str, runs: int) -> Figures:
-    first = first_token_seconds(Server(model))
+def starts(model: str, quantization: str, files: list[str], runs: int) -> Figures:
+    first = first_token_seconds(Server(model, quantization))
     # Writing the new files to disk would slow what follows.
     os.sync()
-    own = median(first_token_seconds(Server(model)) for _ in range(runs))
+    own = median(first_token_seconds(Server(model, quantization)) for _ in range(runs))
     other = min(
-        median(first_token_seconds(Peer().load(file, options)) for _ in range(runs))
+        median(
+            first_token_seconds(Peer().load(file, options | {"load_mode": mode}))
+            for _ in range(runs)
+        )
+        for file in files
         for options in FIRST_TOKEN.peer_options()
+        for mode in (READ, MAPPED)
     )
     return {
         "firstStartSeconds": first,
@@ -170,38 +194,69 @@ def tune(file: str, work: Workload) -> tuple[Options, float]:
     return candidates[seconds.index(min(seconds))], min(megabytes)
 
 
-def compare(model: str, file: str, work: Workload, runs: int) -> Figures:
+def compare(
+    model: str, quantization: str, files: list[str], work: Workload, runs: int
+) -> Figures:
     """Memory is the peak of a new process after one run, which is also the warm-up."""
-    options, peer_memory = tune(file, work)
-    with closing(Server(model)) as server, closing(Peer().load(file, options)) as peer:
-        server.run(work)
-        peer.run(work)
-        memory = server.peak_megabytes()
-        times = [(server.run(work), peer.run(work)) for _ in range(runs)]
-    own, other = (median(side) for side in zip(*times, strict=True))
-    return {
+    tuned = {file: tune(file, work) for file in files}
+    with ExitStack() as stack:
+        sides: list[Server | Peer] = [Server(model, quantization)]
+        stack.callback(sides[0].close)
+        for file, (options, _) in tuned.items():
+            sides.append(stack.enter_context(closing(Peer())).load(file, options))
+        for side in sides:
+            side.run(work)
+        memory = sides[0].peak_megabytes()
+        times = [[side.run(work) for side in sides] for _ in range(runs)]
+    own, *others = (median(side) for side in zip(*times, strict=True))
+    figures: Figures = {
         "TokensPerSecond": work.counted_tokens() / own,
-        "PeerTokensPerSecond": work.counted_tokens() / other,
-        "SpeedRatio": other / own,
+        "SpeedRatio": min(others) / own,
         "Megabytes": memory,
-        "PeerMegabytes": peer_memory,
-        "MemoryRatio": memory / peer_memory,
-        "PeerOptions": json.dumps(options),
+        "MemoryRatio": memory / tuned[files[-1]][1],
     }
+    for file, seconds in zip(files, others, strict=True):
+        peer = "Peer" + Path(file).stem
+        figures[peer + "TokensPerSecond"] = work.counted_tokens() / seconds
+        figures[peer + "Megabytes"] = tuned[file][1]
+        figures[peer + "Options"] = json.dumps(tuned[file][0])
+    return figures
 
 
-def main(model: str, scratch: str, runs: str = "3") -> None:
+def gguf_file(model: str, scratch: Path, kind: str) -> str:
+    file = scratch / f"{kind}.gguf"
+    if not file.exists():
+        partial = file.with_suffix(".part")
+        with closing(Peer()) as peer:
+            if kind == "BF16":
+                peer.call("convert", model, str(partial), kind)
+            else:
+                source = gguf_file(model, scratch, "BF16")
+                peer.call("quantize", source, str(partial), kind)
+        partial.rename(file)
+    return str(file)
+
+
+def isolate(scratch: str) -> None:
+    """Gives Autonet an empty cache, and both sides their default settings."""
     os.environ["XDG_CACHE_HOME"] = scratch
     for name in ("AUTONET_API_KEY", "AUTONET_MODEL_CACHE_GIB", "OMP_NUM_THREADS"):
         os.environ.pop(name, None)
-    file = str(Path(scratch, "Q8_0.gguf"))
+
+
+def main(quantization: str, scratch: str, model: str, runs: str = "3") -> None:
+    isolate(scratch)
+    folder = model.split("=", 1)[1]
+    kinds = PEER_FORMATS[quantization]
+    files = [gguf_file(folder, Path(scratch), kind) for kind in kinds]
+    Path(scratch, "BF16.gguf").unlink(missing_ok=True)
     with closing(Peer()) as peer:
-        peer.call("convert", model, file, "Q8_0")
-    figures: Figures = {"peer": f"llama-cpp-python {peer.version}", "threads": THREADS}
-    figures |= starts(model, file, int(runs))
+        figures: Figures = {"peer": f"llama-cpp-python {peer.version}"}
+    figures["threads"] = THREADS
+    figures |= starts(folder, quantization, files, int(runs))
     for name, work in WORKLOADS.items():
         print(f"measuring {name}", file=sys.stderr)
-        results = compare(model, file, work, int(runs))
+        results = compare(folder, quantization, files, work, int(runs))
         figures |= {name + key: value for key, value in results.items()}
     print(json.dumps(figures))
 

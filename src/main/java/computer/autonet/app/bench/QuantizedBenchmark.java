@@ -1,0 +1,54 @@
+package computer.autonet.app.bench;
+
+import static computer.autonet.support.JsonMappers.JSON;
+
+import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.data.text.ChatTokenizer;
+import computer.autonet.port.training.Quantization;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Measures {@code serve --quantize} beside llama.cpp, with a script that takes the quantization, a scratch folder and models. */
+record QuantizedBenchmark(String name, String script, Quantization quantization, List<String> models)
+        implements Benchmark {
+    private static final String MODEL = "HuggingFaceTB/SmolLM2-1.7B-Instruct";
+
+    /** The start, memory and speed. */
+    static QuantizedBenchmark speed(Quantization quantization) {
+        return new QuantizedBenchmark(quantization.toString(), "quantized_benchmark.py", quantization, List.of(MODEL));
+    }
+
+    /** The rise of the loss. */
+    static QuantizedBenchmark loss() {
+        return new QuantizedBenchmark(
+                "int4-loss", "quantized_loss.py", Quantization.INT4, List.of(MODEL, "HuggingFaceTB/SmolLM3-3B"));
+    }
+
+    @Override
+    public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(quantization.toString(), scratch.toString()));
+        for (String model : models) {
+            arguments.add(model + "=" + download(model));
+        }
+        return CheckoutScript.figures(
+                LlamaCppPeer.interpreter(), script, arguments, "if llama.cpp is missing, run " + LlamaCppPeer.INSTALL);
+    }
+
+    /** Other processes load the model, so it need not fit in this heap. */
+    private static Path download(String model) throws IOException {
+        var hub = new ModelHub(System.getenv(), System.err::println);
+        hub.file(model, ModelHub.TOKENIZER);
+        hub.optionalFile(model, ChatTokenizer.CONFIG, 1 << 20);
+        Optional<Path> index = hub.optionalFile(model, ModelHub.WEIGHTS + ".index.json", 1 << 20);
+        if (index.isPresent()) {
+            JSON.readTree(index.get().toFile()).path("weight_map").forEach(shard -> hub.file(model, shard.asText()));
+        } else {
+            hub.file(model, ModelHub.WEIGHTS);
+        }
+        return hub.file(model, ModelHub.CONFIG).resolveSibling("");
+    }
+}
