@@ -4,6 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.port.file.PathNames;
+import computer.autonet.port.training.EncoderFallback;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ImageSets;
 import computer.autonet.port.training.ModelDesigner;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -194,7 +196,8 @@ final class NewProjectOptions {
     record StartingPoint(
             TrainingPlan plan, BlobId parameters, List<byte[]> blobs, Function<byte[], List<Integer>> tensorSizes) {}
 
-    StartingPoint startingPoint(CliContext context, Consumer<String> progress) {
+    /** @param law read only if the model depends on it */
+    StartingPoint startingPoint(CliContext context, Supplier<Law> law, Consumer<String> progress) {
         boolean builtIn = label == null
                 && text == null
                 && training.from == null
@@ -220,16 +223,7 @@ final class NewProjectOptions {
                     List.of(initial.encode()),
                     blob -> List.of());
         }
-        ModelDesigner.Designed designed = context.designer()
-                .design(
-                        new ModelDesigner.SampleData(
-                                Path.of(dataset),
-                                Optional.ofNullable(label),
-                                Optional.ofNullable(text),
-                                Optional.ofNullable(imageSize),
-                                Optional.ofNullable(maxTokens)),
-                        training.choice(),
-                        progress);
+        ModelDesigner.Designed designed = design(context.designer(), law, progress);
         if (training.batch != null) {
             designed.checkBatch(training.batch);
         }
@@ -241,6 +235,25 @@ final class NewProjectOptions {
                 defaults.batch(),
                 defaults.learningRateMicros());
         return new StartingPoint(plan, designed.model().id(), designed.model().blobs(), designed.model()::tensorSizes);
+    }
+
+    private ModelDesigner.Designed design(ModelDesigner designer, Supplier<Law> law, Consumer<String> progress) {
+        var sample = new ModelDesigner.SampleData(
+                Path.of(dataset),
+                Optional.ofNullable(label),
+                Optional.ofNullable(text),
+                Optional.ofNullable(imageSize),
+                Optional.ofNullable(maxTokens));
+        ModelDesigner.Designed designed = designer.design(sample, training.choice(), progress);
+        Optional<String> warning = "auto".equals(training.model)
+                        && designed.model().manifest().family().equals(EncoderFallback.PREFERRED)
+                ? EncoderFallback.warning(law.get(), Optional.ofNullable(training.batch))
+                : Optional.empty();
+        if (warning.isEmpty()) {
+            return designed;
+        }
+        progress.accept("warning: " + warning.get());
+        return designer.design(sample, training.choice().withModel(Optional.of(EncoderFallback.FALLBACK)), line -> {});
     }
 
     private ModelSpec spec(ImageSets images) {

@@ -92,7 +92,14 @@ public final class ProjectCommands implements Runnable {
             @Mixin NewProjectOptions options,
             @Mixin SafeguardOptions safeguards) {
         mandate.check();
-        NewProjectOptions.StartingPoint start = options.startingPoint(equipment, output::progress);
+        NewProjectOptions.StartingPoint start = options.startingPoint(
+                equipment,
+                () -> {
+                    try (Session session = gateway.open(equipment.connector())) {
+                        return session.await(session.client().law());
+                    }
+                },
+                output::progress);
         ModelDefinition model = start.plan().model();
         Amount funds = options.funds();
         SigningKey key = signer.key(equipment.keyFiles());

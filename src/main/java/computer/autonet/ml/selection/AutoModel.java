@@ -1,9 +1,11 @@
 package computer.autonet.ml.selection;
 
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataKind;
 import computer.autonet.ml.data.hub.PretrainedBackbone;
 import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.model.jepa.ConvJepaFamily;
 import computer.autonet.ml.model.jepa.JepaFamily;
 import computer.autonet.ml.model.trees.TreesFamily;
 import computer.autonet.ml.model.vision.VisionFamily;
@@ -33,12 +35,7 @@ public record AutoModel(String model, String description, Optional<Download> dow
         return switch (kind) {
             case TABLE -> new AutoModel(TreesFamily.NAME, "gradient-boosted trees, for a table", Optional.empty());
             case IDX_IMAGES -> new AutoModel("cnn", "cnn, for small grey images", Optional.empty());
-            // Released workers lack conv-jepa, and a repeated command must find the project that it has paid for.
-            case UNLABELLED_IMAGES ->
-                new AutoModel(
-                        JepaFamily.NAME,
-                        "jepa, which learns embeddings of images without classes; --model conv-jepa usually learns better ones",
-                        Optional.empty());
+            case UNLABELLED_IMAGES -> encoder(ConvJepaFamily.NAME);
             case PHOTOS ->
                 pretrained(
                         VisionFamily.NAME,
@@ -54,6 +51,17 @@ public record AutoModel(String model, String description, Optional<Download> dow
                                 + " to learn from the text alone");
             case CORPUS -> pretrained(LANGUAGE_MODEL, LANGUAGE_MODEL, "with LoRA, for text or chats", LOCAL_COPY);
         };
+    }
+
+    /** The choice of the release with that revision, whose runs and records keep it. */
+    static AutoModel of(DataKind kind, ReaderRevision revision) {
+        return kind == DataKind.UNLABELLED_IMAGES && !revision.isAtLeast(ReaderRevision.FIFTH)
+                ? encoder(JepaFamily.NAME)
+                : of(kind);
+    }
+
+    private static AutoModel encoder(String family) {
+        return new AutoModel(family, family + ", which learns embeddings of images without classes", Optional.empty());
     }
 
     /** The choice for a table with text in other languages than English. */

@@ -75,8 +75,21 @@ final class CircleTraining {
                 .toList();
     }
 
+    boolean hasProposals() {
+        return state.proposals().values().stream()
+                .anyMatch(tabled -> tabled.author().equals(proposer));
+    }
+
+    boolean isProposed(TrainingOrder order, TrainingOffer offer) {
+        return find(suffix(order, offer)).isPresent();
+    }
+
+    private static String suffix(TrainingOrder order, TrainingOffer offer) {
+        return " (" + offer.tag(order.fingerprint()) + ")";
+    }
+
     Report run(TrainWorkflow.Prepared prepared, TrainingOffer offer) throws IOException, InterruptedException {
-        String suffix = " (" + offer.tag(prepared.order().fingerprint()) + ")";
+        String suffix = suffix(prepared.order(), offer);
         Optional<TrainingProposal> earlier = find(suffix);
         if (earlier.isPresent()) {
             listener.info("resuming   your proposal with the same data and options; nothing is paid twice");

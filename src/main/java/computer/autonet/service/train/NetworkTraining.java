@@ -3,6 +3,7 @@ package computer.autonet.service.train;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.port.training.ModelTiming;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -17,16 +18,39 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Orders a training from a network that others run, or estimates it. */
 record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings, List<Identity> members) {
 
     Report run(Session session, SigningKey owner) throws IOException, InterruptedException {
+        return settled(() -> session.await(session.client().law())).runSettled(session, owner);
+    }
+
+    private AutoEncoderChoice encoderChoice() {
+        return new AutoEncoderChoice(workflow, data, settings);
+    }
+
+    private NetworkTraining settled(Supplier<Law> law) {
+        return new NetworkTraining(workflow, data, encoderChoice().settle(law), members);
+    }
+
+    private Report runSettled(Session session, SigningKey owner) throws IOException, InterruptedException {
         var launcher = new ProjectLauncher(session, owner, workflow.listener());
         if (settings.has(TrainOption.CIRCLE)) {
             var circle = new CircleTraining(workflow, settings, launcher);
             TrainingOffer offer = offer(session, circle.readers(members));
-            return circle.run(workflow.prepare(data, new JobPlanner(settings), JobPlanner.Scaling.ON), offer);
+            // Circles came with the fourth revision.
+            return circle.run(
+                    workflow.currentOrPrevious(
+                            reading -> reading.prepare(data, new JobPlanner(settings), JobPlanner.Scaling.ON),
+                            differingRevisions(circle::hasProposals).stream()
+                                    .filter(revision -> revision.isAtLeast(ReaderRevision.FOURTH))
+                                    .toList(),
+                            order -> circle.isProposed(order, offer)),
+                    offer);
         }
         TrainingOffer offer = offer(session, members);
         return new NetworkTraining(workflow, data, SearchDefaults.forLaunch(this, launcher, offer), members)
@@ -54,8 +78,7 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                         order -> launcher.isLaunched(order, offer))
                 .orElseGet(() -> workflow.currentOrPrevious(
                         reading -> prepare(reading, launcher, offer),
-                        workflow.differingRevisions(
-                                data, settings, revision -> new OwnerPayments(session, owner.identity()).hasProjects()),
+                        differingRevisions(() -> new OwnerPayments(session, owner.identity()).hasProjects()),
                         order -> launcher.isLaunched(order, offer)));
         List<ProcessId> projects =
                 launcher.launch(plain.order(), offer, settings.title(), settings.has(TrainOption.WAIT_FOR_WORKERS));
@@ -91,6 +114,14 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
         return settings.has(TrainOption.DETACH)
                 ? workflow.detach(session, project)
                 : workflow.follow(session, project, prepared.inputs());
+    }
+
+    /** The earlier revisions that may have ordered this command as another job. */
+    private List<ReaderRevision> differingRevisions(BooleanSupplier hasOrders) {
+        return Stream.concat(
+                        encoderChoice().differingRevisions().stream().filter(revision -> hasOrders.getAsBoolean()),
+                        workflow.differingRevisions(data, settings, revision -> hasOrders.getAsBoolean()).stream())
+                .toList();
     }
 
     /** A project that was launched before the network enacted rules version 3 keeps its terms. */
@@ -144,8 +175,8 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
     /** Only reads from the network. Without one, it assumes default protocol parameters and enough workers. */
     Report estimate(Optional<Session> session) {
         Law law = session.map(open -> open.await(open.client().law())).orElseGet(EmbeddedNetwork::defaultLaw);
-        TrainingOrder order = workflow.prepare(data, new JobPlanner(SearchDefaults.onNetwork(settings)), scaling(law))
-                .order();
+        var planner = new JobPlanner(SearchDefaults.onNetwork(encoderChoice().settle(() -> law)));
+        TrainingOrder order = workflow.prepare(data, planner, scaling(law)).order();
         workflow.listener().status("timing this machine");
         MachineSpeed speed = MachineSpeed.measure(order.first(), workflow.trainer());
         Amount budget = settings.has(TrainOption.BUDGET)
