@@ -199,3 +199,5 @@ METHOD(void, swiGluGradient, jfloatArray gate_array, jfloatArray x_array, jfloat
     PIN(dx);
     CHOSEN(swiglu_gradient)(gate + from, x + from, dg + from, dx + from, count);
 }
+
+#include "encoder_bindings.h"

@@ -1,22 +1,7 @@
 /* Activations and softmax (KERNEL-02, KERNEL-03). ScalarKernels.java explains the formulas and constants. */
+#include "functions.h"
 #include "kernels.h"
 #include "simd.h"
-
-static const float EXP_MIN = -50;
-
-INLINE vec exponential(vec value) {
-    vec x = greater(splat(EXP_MIN), value);
-    vec rounded = fused(x, splat((float)1.4426950408889634), splat(ROUNDER));
-    vec n = rounded - ROUNDER;
-    vec r = fused(n, splat(-(float)(0.6931471805599453 - 355.0 / 512)), fused(n, splat(-355.f / 512), x));
-    vec sum = fused(r, splat(1.f / 720), splat(1.f / 120));
-    sum = fused(sum, r, splat(1.f / 24));
-    sum = fused(sum, r, splat(1.f / 6));
-    sum = fused(sum, r, splat(0.5f));
-    sum = fused(sum, r, splat(1));
-    sum = fused(sum, r, splat(1));
-    return sum * (vec)(((bits)rounded + 127) << 23);
-}
 
 INLINE vec sigmoid(vec x) { return 1 / (1 + exponential(-greater(splat(EXP_MIN), x))); }
 
@@ -104,17 +89,11 @@ void VARIANT(gelu)(const float *x, float *y, float *slope, int count) {
         int end = min(count, start + CHUNK);
         for (int i = start; i < end; i += LANES) {
             vec value = load_up_to(x + i, end - i);
-            store_up_to(y + i, exponential(value * value * -0.5f), end - i);
+            store_up_to(y + i, gaussian(value), end - i);
         }
         for (int i = start; i < end; i += LANES) {
             vec value = load_up_to(x + i, end - i);
-            vec density = load_up_to(y + i, end - i) * (float)0.3989422804014327;
-            vec t = 1 / fused((vec)((bits)value & 0x7FFFFFFFu), splat((float)0.2316419), splat(1));
-            vec tail = fused(t, splat((float)1.330274429), splat((float)-1.821255978));
-            tail = fused(tail, t, splat((float)1.781477937));
-            tail = fused(tail, t, splat((float)-0.356563782));
-            tail = fused(tail, t, splat((float)0.319381530)) * t * density;
-            vec probability = choose(value < 0, tail, 1 - tail);
+            vec density = load_up_to(y + i, end - i) * DENSITY, probability = normal_probability(value, density);
             store_up_to(slope + i, fused(value, density, probability), end - i);
             store_up_to(y + i, value * probability, end - i);
         }

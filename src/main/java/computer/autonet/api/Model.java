@@ -126,12 +126,12 @@ public final class Model implements AutoCloseable {
      */
     public void predict(Path input, PredictOptions options, Consumer<Progress> progress, Consumer<Prediction> results) {
         guard(Executors.callable(() -> {
-            options.quantization().requireSupport(task == LearningTask.GENERATION);
             ModelFiles.InputFile file = options.file(input);
             Predictor.requireKeepable(file.keep(), readsImages());
             try (var scope = phases(progress)) {
                 shared.predict(
                         options.computeEngine(),
+                        options.quantization(),
                         file,
                         options.details(),
                         lines(progress),

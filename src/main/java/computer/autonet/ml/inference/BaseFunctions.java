@@ -80,23 +80,24 @@ public final class BaseFunctions {
                     LanguageModels.of(new PretrainedDecoder(base.folder(), "", base.shape()), quantization);
             return local(quantization.apply(decoder.manifest()), decoder.frozen(), decoder.preprocessing());
         }
-        quantization.requireSupport(false);
+        quantization.requireSupport(false, true);
         var pretrained = new PretrainedModel(PretrainedModel.fetch(nameOrFolder, 0, hub));
         Optional<SavedModel> withHead =
                 use.embed() ? Optional.empty() : PretrainedHeads.ofTexts(nameOrFolder, pretrained, hub, progress);
-        return withHead.map(BaseFunctions::local).orElseGet(() -> embeddings(pretrained, use, progress));
+        return withHead.map(quantization::apply)
+                .map(BaseFunctions::local)
+                .orElseGet(() -> embeddings(pretrained, quantization, use, progress));
     }
 
-    private static LocalFunction embeddings(PretrainedModel pretrained, EncoderUse use, Consumer<String> progress) {
+    private static LocalFunction embeddings(
+            PretrainedModel pretrained, Quantization quantization, EncoderUse use, Consumer<String> progress) {
         SentenceSettings declared = SentenceSettings.read(pretrained.folder());
         Map<String, byte[]> files = EmbeddingDefaults.of(declared).addTo(pretrained.textFiles());
         ModelFamily.Design encoder =
                 BaseEncoder.read(pretrained.folder(), FrozenBlobs.of(files).references());
         EmbeddingNotes.of(declared, use).forEach(progress);
-        return local(
-                use.normalize() ? encoder.manifest() : PretrainedHead.POOLING.apply(encoder.manifest()),
-                encoder.frozen(),
-                files);
+        ModelManifest manifest = quantization.apply(encoder.manifest());
+        return local(use.normalize() ? manifest : PretrainedHead.POOLING.apply(manifest), encoder.frozen(), files);
     }
 
     private static LocalFunction local(SavedModel model) {

@@ -10,6 +10,7 @@ import computer.autonet.ml.data.folder.LocalModelFiles;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.text.SentenceTokenizer;
 import computer.autonet.ml.data.text.TextTokenizer;
+import computer.autonet.ml.model.bert.QuantizedEncoders;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.Pieces;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,9 +58,9 @@ final class MarketPredictor implements MarketModel {
         labels = !preprocessing.containsKey(Preprocessing.FILE)
                 ? List.of()
                 : new LocalModelFiles().labels(saved.manifest(), preprocessing);
-        model = saved.open(threads);
+        model = QuantizedEncoders.open(saved, threads);
         parameters = saved.parameters().toArray();
-        encoder = SentenceEncoder.of(model, parameters);
+        encoder = SentenceEncoder.of(model, parameters, threads);
     }
 
     /** For a model with {@link PretrainedHead#POOLING}, whose embeddings keep their lengths. */
@@ -73,10 +73,11 @@ final class MarketPredictor implements MarketModel {
     @Override
     public Output answer(Bytes json, int maxUnits, BooleanSupplier cancelled) {
         if (Pieces.isPiece(json)) {
-            Optional<Supplier<SentenceTokenizer>> reader = encoder.filter(
+            Optional<PredictedPieces.Texts> reader = encoder.filter(
                             present -> preprocessing.containsKey(ModelHub.TOKENIZER))
-                    .map(sentences -> () -> sentenceTokenizer(sentences.maxTokens()));
-            return new PredictedPieces(schema, model, parameters, reader, normalized).answer(json, maxUnits, cancelled);
+                    .map(sentences -> new PredictedPieces.Texts(
+                            sentences, () -> sentenceTokenizer(sentences.maxTokens()), normalized));
+            return new PredictedPieces(schema, model, parameters, reader).answer(json, maxUnits, cancelled);
         }
         String raw = schema.input() instanceof ExampleSchema.Pixels
                 ? "images"

@@ -18,30 +18,26 @@ import java.util.function.Supplier;
 /**
  * Answers pieces for a model of a family that does not generate (FUNC-03).
  *
- * @param tokenizer present if the model embeds texts
- * @param normalized whether those embeddings are scaled to length 1
+ * @param texts present if the model embeds texts
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
-record PredictedPieces(
-        ExampleSchema schema,
-        TrainableModel model,
-        float[] parameters,
-        Optional<Supplier<SentenceTokenizer>> tokenizer,
-        boolean normalized) {
+record PredictedPieces(ExampleSchema schema, TrainableModel model, float[] parameters, Optional<Texts> texts) {
+    /** {@code normalized} says whether the embeddings are scaled to length 1. */
+    record Texts(SentenceEncoder encoder, Supplier<SentenceTokenizer> tokenizer, boolean normalized) {}
 
     MarketModel.Output answer(Bytes request, int maxUnits, BooleanSupplier cancelled) {
         return RowBatch.answer(request, maxUnits, cancelled, (batch, checkTime) -> {
             batch.fillExamples(PieceRows.SAMPLE, schema, examples -> List.of(model.predict(parameters, examples)));
             FrozenEncoder.of(model).ifPresent(features -> batch.fillExamples(PieceRows.FEATURES, schema, features));
-            tokenizer.ifPresent(reader -> fillTexts(batch, reader, checkTime));
+            texts.ifPresent(reader -> fillTexts(batch, reader, checkTime));
         });
     }
 
-    private void fillTexts(RowBatch batch, Supplier<SentenceTokenizer> reader, Runnable checkTime) {
-        SentenceEncoder encoder = SentenceEncoder.of(model, parameters).orElseThrow();
+    private static void fillTexts(RowBatch batch, Texts texts, Runnable checkTime) {
+        SentenceEncoder encoder = texts.encoder;
         batch.fill(
-                row -> text(row).map(text -> reader.get().encode(text)).filter(encoder::reads),
-                (List<int[]> sequences) -> encoder.embed(sequences, normalized, checkTime),
+                row -> text(row).map(text -> texts.tokenizer.get().encode(text)).filter(encoder::reads),
+                (List<int[]> sequences) -> encoder.embed(sequences, texts.normalized, checkTime),
                 (ids, output) ->
                         RowBatch.finite(output).map(vector -> new PieceRows.Embedding(ids.length, vector).toBytes()));
     }

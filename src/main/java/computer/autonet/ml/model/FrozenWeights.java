@@ -117,6 +117,11 @@ public final class FrozenWeights {
         return Objects.requireNonNull(loaded.get(name), name);
     }
 
+    /** Hands over a loaded tensor, which {@link #get} then lacks. */
+    public FloatMatrix remove(String name) {
+        return Objects.requireNonNull(loaded.remove(name), name);
+    }
+
     /** A tensor of {@link #declareStored}. Available after {@link #load}. */
     public StoredTensor stored(String name) {
         return Objects.requireNonNull(stored.get(name), name);

@@ -2,6 +2,7 @@ package computer.autonet.service.predict;
 
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.model.bert.QuantizedEncoders;
 import computer.autonet.ml.prediction.DetailRequest;
 import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.ml.prediction.PredictionAnnotator;
@@ -12,7 +13,6 @@ import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.service.serve.Predictor;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public final class SharedModel implements AutoCloseable {
     /** Guards the fields below, and each batch, because a {@link TrainableModel} serves one thread at a time. */
     private final Lock lock = new ReentrantLock(true);
 
-    private final Map<ComputeEngine, Predictor> predictors = new EnumMap<>(ComputeEngine.class);
+    private final Map<Arithmetic, Predictor> predictors = new HashMap<>();
     private final Map<Arithmetic, TextGenerator> generators = new HashMap<>();
     private int generations;
     private boolean closed;
@@ -47,11 +47,12 @@ public final class SharedModel implements AutoCloseable {
     /** Streams the predictions with the requested details. Each call has its own readers and tokenizer. */
     public void predict(
             ComputeEngine engine,
+            Quantization quantization,
             ModelFiles.InputFile input,
             DetailRequest request,
             Consumer<String> progress,
             Consumer<Predictor.Result> results) {
-        Predictor predictor = predictor(engine);
+        Predictor predictor = predictor(new Arithmetic(engine, quantization));
         PredictionAnnotator.Pass pass = annotator.start(request);
         pass.note().ifPresent(progress);
         Function<Float, Number> values = predictor.values();
@@ -66,15 +67,16 @@ public final class SharedModel implements AutoCloseable {
         pass.warning().ifPresent(progress);
     }
 
-    private Predictor predictor(ComputeEngine engine) {
+    private Predictor predictor(Arithmetic arithmetic) {
         return Cancellation.locked(lock, () -> {
             requireOpen();
-            return predictors.computeIfAbsent(engine, this::open);
+            return predictors.computeIfAbsent(arithmetic, this::open);
         });
     }
 
-    private Predictor open(ComputeEngine engine) {
-        TrainableModel model = engine.apply(saved.open(THREADS), THREADS);
+    private Predictor open(Arithmetic arithmetic) {
+        TrainableModel model =
+                arithmetic.engine.apply(QuantizedEncoders.open(arithmetic.quantization.apply(saved), THREADS), THREADS);
         float[] parameters = saved.parameters().toArray();
         return new Predictor(
                 saved.manifest(),

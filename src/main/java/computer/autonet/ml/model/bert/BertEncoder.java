@@ -1,20 +1,17 @@
 package computer.autonet.ml.model.bert;
 
 import computer.autonet.ml.model.PackedSequences;
-import computer.autonet.ml.model.ParameterLayout;
-import computer.autonet.ml.model.TextBackbone;
+import computer.autonet.ml.tensor.EncoderStack;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The layers of BERT (Devlin et al., 2019). */
-record BertEncoder(EncoderWeights weights) implements TextBackbone.Layers {
-    @Override
-    public void addAdapters(ParameterLayout layout) {
-        weights.addAdapters(layout);
-    }
-
+record BertEncoder(EncoderWeights weights) implements EncoderWeights.Holder {
     @Override
     public <T> T states(Ops<T> ops, Function<String, T> adapters, PackedSequences batch) {
         float[] type = weights.frozen().get(EncoderShape.TOKEN_TYPE).values();
@@ -34,10 +31,13 @@ record BertEncoder(EncoderWeights weights) implements TextBackbone.Layers {
             IntFunction<float[]> types,
             boolean firstOnly) {
         EncoderShape shape = weights.shape();
-        T x = normalize(ops, "embeddings", ops.constant(embed(batch, types)));
         FloatMatrix bias = shape.relativePositions()
                 ? RelativePositions.byOffset(weights.frozen().get(RelativePositions.TENSOR))
                 : null;
+        if (weights.loraRank() == 0 && EncoderStack.runsOn(ops)) {
+            return ops.constant(stack(bias).states(ops, embed(batch, types), batch.lengths(), firstOnly));
+        }
+        T x = normalize(ops, "embeddings", ops.constant(embed(batch, types)));
         for (int i = 0; i < shape.layers(); i++) {
             String layer = EncoderShape.layer(i);
             boolean narrows = firstOnly && i == shape.layers() - 1;
@@ -60,6 +60,29 @@ record BertEncoder(EncoderWeights weights) implements TextBackbone.Layers {
             x = residual(ops, layer + "output", ops.gelu(weights.linear(ops, layer + "intermediate.dense", x)), x);
         }
         return x;
+    }
+
+    /** The same layers for the native kernels. */
+    private EncoderStack stack(@Nullable FloatMatrix bias) {
+        EncoderShape shape = weights.shape();
+        List<EncoderStack.Layer> layers = IntStream.range(0, shape.layers())
+                .mapToObj(EncoderShape::layer)
+                .map(layer -> new EncoderStack.Layer(
+                        weights.module(layer + EncoderWeights.QUERY),
+                        weights.module(layer + EncoderWeights.KEY),
+                        weights.module(layer + EncoderWeights.VALUE),
+                        weights.module(layer + "attention.output.dense"),
+                        norm(layer + "attention.output"),
+                        weights.module(layer + "intermediate.dense"),
+                        weights.module(layer + "output.dense"),
+                        norm(layer + "output")))
+                .toList();
+        return new EncoderStack(norm("embeddings"), layers, shape.heads(), shape.epsilon(), bias);
+    }
+
+    private EncoderStack.Norm norm(String block) {
+        return new EncoderStack.Norm(
+                weights.values(block + ".LayerNorm.weight"), weights.values(block + ".LayerNorm.bias"));
     }
 
     /** The number of its sequence for each first token, and -1, which selects zeros, for the others. */

@@ -39,6 +39,7 @@ public record EncoderShape(
     private static final String ARCHITECTURE = "architecture";
     private static final String RELATIVE_BUCKETS = "relative_buckets";
 
+    static final String LAYERS = "encoder.layer.";
     static final String WORDS = "embeddings.word_embeddings.weight";
     static final String POSITIONS = "embeddings.position_embeddings.weight";
     static final String TOKEN_TYPE = "embeddings.token_type_embeddings.weight";
@@ -184,7 +185,7 @@ public record EncoderShape(
     }
 
     static String layer(int index) {
-        return "encoder.layer." + index + ".";
+        return LAYERS + index + ".";
     }
 
     /** The shapes of the frozen tensors, under the names of transformers' {@code BertModel}. */

@@ -6,8 +6,6 @@ import static computer.autonet.ml.model.bert.EncoderWeights.VALUE;
 
 import computer.autonet.ml.model.LocalAttention;
 import computer.autonet.ml.model.PackedSequences;
-import computer.autonet.ml.model.ParameterLayout;
-import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
 import java.util.Arrays;
@@ -16,7 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** The layers of ModernBERT (Warner et al., 2024): normalization first, rotary positions, local attention, gated GELU and no biases. */
-final class ModernBertEncoder implements TextBackbone.Layers {
+final class ModernBertEncoder implements EncoderWeights.Holder {
     static final String FREQUENCIES = "rotary_emb.inv_freq";
     static final String GATE = "mlp.gate";
     static final String UP = "mlp.up";
@@ -68,8 +66,8 @@ final class ModernBertEncoder implements TextBackbone.Layers {
     }
 
     @Override
-    public void addAdapters(ParameterLayout layout) {
-        weights.addAdapters(layout);
+    public EncoderWeights weights() {
+        return weights;
     }
 
     @Override

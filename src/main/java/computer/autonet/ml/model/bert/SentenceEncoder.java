@@ -1,36 +1,39 @@
 package computer.autonet.ml.model.bert;
 
+import computer.autonet.support.Cores;
 import computer.autonet.ml.model.CpuModel;
 import computer.autonet.ml.model.FrozenWeights;
-import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.TextBackbone;
-import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /** Computes the sentence embeddings of a text encoder. One thread calls it at a time. */
 public final class SentenceEncoder {
     private final PooledEncoder encoder;
     private final Function<String, FloatMatrix> adapters;
-    private final Backend backend;
+    private final int threads;
 
-    private SentenceEncoder(PooledEncoder encoder, Function<String, FloatMatrix> adapters, Backend backend) {
+    private SentenceEncoder(PooledEncoder encoder, Function<String, FloatMatrix> adapters, int threads) {
         this.encoder = encoder;
         this.adapters = adapters;
-        this.backend = backend;
+        this.threads = threads;
     }
 
     /** Reads a Hugging Face folder, with the pooling that it declares. */
     public static SentenceEncoder pretrained(Path folder, int threads) {
+        return pretrained(folder, Quantization.NONE, threads);
+    }
+
+    /** Throws OPTIONS_INVALID if the encoder does not have the quantization. */
+    public static SentenceEncoder pretrained(Path folder, Quantization quantization, int threads) {
         Pooling pooling = declaredPooling(folder);
         TextBackbone.Checkpoint source = Backbones.open(folder);
         TextBackbone backbone = source.backbone();
@@ -38,11 +41,12 @@ public final class SentenceEncoder {
         var frozen = new FrozenWeights(source.weights().get());
         var encoder = new PooledEncoder(backbone, frozen, 0, pooling);
         frozen.load();
-        return of(encoder, Backend.cpu(threads));
+        QuantizedEncoders.round(encoder.layers(), quantization);
+        return of(encoder, threads);
     }
 
-    static SentenceEncoder of(PooledEncoder frozen, Backend backend) {
-        return new SentenceEncoder(frozen, noAdapters(), backend);
+    static SentenceEncoder of(PooledEncoder frozen, int threads) {
+        return new SentenceEncoder(frozen, noAdapters(), threads);
     }
 
     static <T> Function<String, T> noAdapters() {
@@ -64,11 +68,15 @@ public final class SentenceEncoder {
     }
 
     /** The encoder of a trained text model, including its LoRA adapter; empty for other models. The two share their weights. */
-    public static Optional<SentenceEncoder> of(TrainableModel model, float[] parameters) {
+    public static Optional<SentenceEncoder> of(TrainableModel model, float[] parameters, int threads) {
         return model instanceof CpuModel cpu && cpu.network() instanceof BertNetwork bert
-                ? Optional.of(new SentenceEncoder(
-                        bert.encoder(), bert.layout().bind(slot -> slot.read(parameters)), cpu.backend()))
+                ? Optional.of(
+                        new SentenceEncoder(bert.encoder(), bert.layout().bind(slot -> slot.read(parameters)), threads))
                 : Optional.empty();
+    }
+
+    public static Optional<SentenceEncoder> of(TrainableModel model, float[] parameters) {
+        return of(model, parameters, Cores.DEFAULT_THREADS);
     }
 
     public int width() {
@@ -86,27 +94,25 @@ public final class SentenceEncoder {
                 && Arrays.stream(ids).allMatch(id -> id < encoder.backbone().vocabulary());
     }
 
-    /** One unit-length embedding per sequence of token ids. {@code beforeBatch} may throw to cancel the rest. */
+    /** One unit-length embedding per sequence of token ids. {@code beforeBatch} may throw to cancel the rest, and is called on any thread. */
     public List<float[]> embed(List<int[]> sequences, Runnable beforeBatch) {
         return embed(sequences, true, beforeBatch);
     }
 
     /** Unless {@code normalized}, the vectors keep the lengths that the pooling gives. */
     public List<float[]> embed(List<int[]> sequences, boolean normalized, Runnable beforeBatch) {
-        List<float[]> embeddings = new ArrayList<>();
-        for (int[] part : NeuralNetwork.split(
-                IntStream.range(0, sequences.size()).toArray(),
-                i -> sequences.get(i).length,
-                BertNetwork.MICRO_BATCH_TOKENS)) {
-            beforeBatch.run();
-            float[] rows = backend.run(ops ->
-                    pooled(ops, Arrays.stream(part).mapToObj(sequences::get).toList(), normalized));
-            for (int i = 0; i < part.length; i++) {
-                float[] vector = Arrays.copyOfRange(rows, i * width(), (i + 1) * width());
-                embeddings.add(normalized ? normalize(vector) : vector);
-            }
-        }
-        return embeddings;
+        float[][] embeddings = new float[sequences.size()][];
+        new SequencePasses(threads)
+                .run(sequences.stream().mapToInt(ids -> ids.length).toArray(), (ops, part) -> {
+                    beforeBatch.run();
+                    float[] rows = pooled(
+                            ops, Arrays.stream(part).mapToObj(sequences::get).toList(), normalized);
+                    for (int i = 0; i < part.length; i++) {
+                        float[] vector = Arrays.copyOfRange(rows, i * width(), (i + 1) * width());
+                        embeddings[part[i]] = normalized ? normalize(vector) : vector;
+                    }
+                });
+        return List.of(embeddings);
     }
 
     private <T> float[] pooled(Ops<T> ops, List<int[]> sequences, boolean normalized) {

@@ -7,12 +7,12 @@ import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.model.Objective;
 import computer.autonet.ml.model.PackedSequences;
 import computer.autonet.ml.model.TextBackbone;
-import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.market.TokenRows;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainableModel;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,8 +43,10 @@ public final class TextHeadModel {
     /** Opens an untrusted manifest; throws RECIPE_INVALID if it is inconsistent. */
     public TextHeadModel(ModelManifest manifest, Map<String, byte[]> blobs, int threads) {
         KnownAnswer.requireOnce(new BertFamily());
-        var settings = new ModelSettings(
-                manifest.withoutSetting(PretrainedHead.SETTING).settings());
+        var settings = new ModelSettings(Quantization.NONE
+                .apply(manifest)
+                .withoutSetting(PretrainedHead.SETTING)
+                .settings());
         boolean perToken = PretrainedHead.of(manifest).orElseThrow() == PretrainedHead.TOKEN;
         shape = EncoderShape.read(settings);
         head = HeadLayers.read(settings);
@@ -64,12 +66,13 @@ public final class TextHeadModel {
             frozen.declare(Map.of(SECOND_TYPE, new int[] {1, shape.width()}));
         }
         frozen.load();
+        QuantizedEncoders.round(encoder, Quantization.of(manifest));
         this.threads = threads;
     }
 
     /** The embeddings of the encoder under the head. The two share their weights. */
     public SentenceEncoder embeddings() {
-        return SentenceEncoder.of(new PooledEncoder(shape, encoder, 0, Pooling.MEAN), Backend.cpu(threads));
+        return SentenceEncoder.of(new PooledEncoder(shape, encoder, 0, Pooling.MEAN), threads);
     }
 
     /**
