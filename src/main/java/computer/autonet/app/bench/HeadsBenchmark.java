@@ -4,31 +4,41 @@ import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 
-/** Reranking and classifying with {@code predict}, from the command to its file, beside ONNX Runtime in float32. */
-final class HeadsBenchmark implements Benchmark {
-    private static final String RERANKER = "cross-encoder/ms-marco-MiniLM-L6-v2";
-    private static final String CLASSIFIER = "distilbert/distilbert-base-uncased-finetuned-sst-2-english";
-    private static final int ROWS_PER_SECOND = 200;
+/**
+ * Text encoders in {@code predict}, from the command to its file, beside ONNX Runtime in float32 and at 8 bits.
+ *
+ * @param jobs each job of heads_benchmark.py with its model
+ */
+record HeadsBenchmark(String name, List<Map.Entry<String, String>> jobs) implements Benchmark {
+    private static final String EMBEDDER = "sentence-transformers/all-MiniLM-L6-v2";
 
-    @Override
-    public String name() {
-        return "heads";
+    static final HeadsBenchmark HEADS = new HeadsBenchmark(
+            "heads",
+            List.of(
+                    Map.entry("rerank", "cross-encoder/ms-marco-MiniLM-L6-v2"),
+                    Map.entry("classify", "distilbert/distilbert-base-uncased-finetuned-sst-2-english")));
+
+    static final HeadsBenchmark EMBEDDINGS =
+            new HeadsBenchmark("embeddings", List.of(Map.entry("short", EMBEDDER), Map.entry("long", EMBEDDER)));
+
+    HeadsBenchmark() {
+        this(HEADS.name, HEADS.jobs);
     }
 
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
+        List<String> arguments =
+                new ArrayList<>(List.of(CheckoutScript.launcher(), scratch.toString(), Integer.toString(seconds)));
+        jobs.forEach(job -> arguments.add(job.getKey() + "=" + folder(job.getValue())));
         return CheckoutScript.figures(
                 PyTorchPeer.interpreter(),
                 "heads_benchmark.py",
-                List.of(
-                        CheckoutScript.launcher(),
-                        scratch.toString(),
-                        Integer.toString(ROWS_PER_SECOND * seconds),
-                        folder(RERANKER),
-                        folder(CLASSIFIER)),
+                arguments,
                 "set AUTONET_PYTHON to a Python with the packages of src/test/python/requirements.txt");
     }
 

@@ -1,6 +1,5 @@
 package computer.autonet.ml.model.bert;
 
-import computer.autonet.support.Cores;
 import computer.autonet.ml.model.CpuModel;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.TextBackbone;
@@ -9,6 +8,7 @@ import computer.autonet.ml.tensor.Ops;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
+import computer.autonet.support.Cores;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
