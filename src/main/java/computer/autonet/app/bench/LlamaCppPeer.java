@@ -11,7 +11,7 @@ import java.util.OptionalDouble;
 /** llama.cpp in a Python process, which runs the workloads of {@link ServingBenchmark} without HTTP or a tokenizer. */
 final class LlamaCppPeer implements AutoCloseable {
     static final String INSTALL = "python3 -m venv ~/.cache/autonet/llama-cpp"
-            + " && ~/.cache/autonet/llama-cpp/bin/pip install llama-cpp-python gguf tokenizers";
+            + " && ~/.cache/autonet/llama-cpp/bin/pip install llama-cpp-python gguf 'tokenizers<1'";
 
     private static final String SCRIPT = "llama_cpp_peer.py";
 
