@@ -53,6 +53,7 @@ import picocli.CommandLine.Parameters;
             "             Linux, the data, 12 GB of memory and 25 GB of disk, so only if named",
             "heads        predict with a reranker and a classifier beside ONNX Runtime, 200 rows per",
             "             --seconds; needs a checkout and downloads them, so only if named",
+            "embeddings   the same with MiniLM, on 1,000 short and 80 long texts per --seconds",
             "federation   secure sums on Adult beside Flower's SecAgg+; needs the data, so only if named",
             "study        a federation's MLP and trees on six tables beside pooled LightGBM;",
             "             needs a checkout and the data, so only if named",
@@ -110,7 +111,8 @@ public final class BenchCommand implements Callable<Integer> {
                 QuantizedBenchmark.speed(Quantization.INT8),
                 QuantizedBenchmark.speed(Quantization.INT4),
                 QuantizedBenchmark.loss(),
-                new HeadsBenchmark(),
+                HeadsBenchmark.HEADS,
+                HeadsBenchmark.EMBEDDINGS,
                 new PythonBenchmark(Optional.ofNullable(baseline)),
                 new InstallBenchmark(),
                 new ProofsBenchmark(Optional.ofNullable(baseline)),
@@ -137,7 +139,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "NAME",
             arity = "0..*",
             description =
-                    "What to measure; default: all but batch, bounty, cloud, explain, federation, heads, history, install, int4, int4-loss, int8, proofs, python, scale, serve, settle and study.")
+                    "What to measure; default: all but batch, bounty, cloud, embeddings, explain, federation, heads, history, install, int4, int4-loss, int8, proofs, python, scale, serve, settle and study.")
     private List<String> names = new ArrayList<>();
 
     @Option(
