@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param earned paid to it so far, after the network fee
  * @param charged taken from its stake so far
  * @param unconfirmed how many of its slashes its account has not confirmed (PROJ-31)
+ * @param upgraded whether it has returned under rules version 6 to a project from before it (STAKE-12)
  */
 public record Member(
         Hash owner,
@@ -34,7 +35,38 @@ public record Member(
         boolean away,
         Amount earned,
         Amount charged,
-        int unconfirmed) {
+        int unconfirmed,
+        boolean upgraded) {
+    /** A member that has not returned after an upgrade of the rules. */
+    public Member(
+            Hash owner,
+            Optional<Hash> pledge,
+            long since,
+            long lock,
+            Amount stake,
+            long freeMillis,
+            long untilMillis,
+            boolean leaving,
+            boolean away,
+            Amount earned,
+            Amount charged,
+            int unconfirmed) {
+        this(
+                owner,
+                pledge,
+                since,
+                lock,
+                stake,
+                freeMillis,
+                untilMillis,
+                leaving,
+                away,
+                earned,
+                charged,
+                unconfirmed,
+                false);
+    }
+
     /**
      * PROJ-04: charges for silence alone do not exclude a member at once.
      *
@@ -44,9 +76,38 @@ public record Member(
         return !leaving && !away && stake.covers(law.share(Parameter.STAKE_LEFT, least));
     }
 
+    Member upgrade() {
+        return new Member(
+                owner,
+                pledge,
+                since,
+                lock,
+                stake,
+                freeMillis,
+                untilMillis,
+                leaving,
+                away,
+                earned,
+                charged,
+                unconfirmed,
+                true);
+    }
+
     Member leave() {
         return new Member(
-                owner, pledge, since, lock, stake, freeMillis, untilMillis, true, away, earned, charged, unconfirmed);
+                owner,
+                pledge,
+                since,
+                lock,
+                stake,
+                freeMillis,
+                untilMillis,
+                true,
+                away,
+                earned,
+                charged,
+                unconfirmed,
+                upgraded);
     }
 
     Member away(boolean value) {
@@ -62,7 +123,8 @@ public record Member(
                 value,
                 earned,
                 charged,
-                unconfirmed);
+                unconfirmed,
+                upgraded);
     }
 
     Member earn(Amount amount) {
@@ -78,7 +140,8 @@ public record Member(
                 away,
                 earned.plus(amount),
                 charged,
-                unconfirmed);
+                unconfirmed,
+                upgraded);
     }
 
     Member charge(Amount amount) {
@@ -94,11 +157,24 @@ public record Member(
                 away,
                 earned,
                 charged.plus(amount),
-                unconfirmed);
+                unconfirmed,
+                upgraded);
     }
 
     Member owing(int slashes) {
         return new Member(
-                owner, pledge, since, lock, stake, freeMillis, untilMillis, leaving, away, earned, charged, slashes);
+                owner,
+                pledge,
+                since,
+                lock,
+                stake,
+                freeMillis,
+                untilMillis,
+                leaving,
+                away,
+                earned,
+                charged,
+                slashes,
+                upgraded);
     }
 }

@@ -21,6 +21,18 @@ public final class MissedWork {
                 : law.share(Parameter.SILENCE_CHARGE, stake);
     }
 
+    /**
+     * STAKE-12: whether a member may still run a release that cannot read the project's log under this law. Only a project from before
+     * version 6 lacks the jurors' fees.
+     */
+    static boolean mayBeOutdated(ProjectState.Founded project, MemberKey key, Law law) {
+        Member member = project.roster().get(key);
+        return RulesFeature.OUTAGE_RELIEF.isEnacted(law)
+                && project.jurorFees().isEmpty()
+                && member != null
+                && !member.upgraded();
+    }
+
     /** One member's part of a round in which all do their work. */
     static Amount price(ProjectTerms terms, Role role, Law law) {
         PayPolicy pay = RoundPolicies.pay(terms);

@@ -129,6 +129,15 @@ public sealed interface ProjectEvent extends Event {
         }
     }
 
+    /** A member has shown that its program reads rules version 6 (STAKE-12). */
+    record Upgraded(MemberKey member) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            var f = founded(state, this);
+            return f.with(member, Tables.at(f.roster(), member).upgrade());
+        }
+    }
+
     record Left(MemberKey member) implements ProjectEvent {
         @Override
         public ProjectState evolve(ProjectState state) {

@@ -173,6 +173,9 @@ record ProjectHandler(ProjectState.Founded state, Context context)
         }
         var progress = progress();
         progress.record(new ProjectEvent.Attending(key, command.present()));
+        if (command.present() && MissedWork.mayBeOutdated(state, key, context.law())) {
+            progress.record(new ProjectEvent.Upgraded(key));
+        }
         if (command.present() && state.stage() instanceof Stage.Gathering) {
             progress.openAttempt();
         }

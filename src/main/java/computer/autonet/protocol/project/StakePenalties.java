@@ -133,6 +133,10 @@ final class StakePenalties {
      */
     void chargeSilence(Law law, List<MemberKey> silent, List<Identity> compensated) {
         for (MemberKey member : silent) {
+            if (MissedWork.mayBeOutdated(progress.state(), member, context.law())) {
+                progress.markAway(member);
+                continue;
+            }
             charge(
                             member,
                             stake -> MissedWork.fine(progress.state().terms(), member.role(), stake, law),

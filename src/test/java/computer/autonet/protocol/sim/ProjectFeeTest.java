@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.MissedWork;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,6 +106,29 @@ class ProjectFeeTest {
         assertThat(project.charged()).containsExactly(project.solvers.get(0).key);
         return ScriptedProject.tokens(
                 project.events(ProjectEvent.Charged.class).get(0).amount());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void stake12AMemberThatTheEnactmentSilencesIsNotFinedUntilItHasReturned(boolean solver) {
+        ScriptedProject project =
+                ScriptedProject.under(OLD, 1, ScriptedProject.terms(20, 3, PATIENT, 0, Amount.ofTokens(1)), 3, 3);
+        ScriptedMember outdated = (solver ? project.solvers : project.coordinators).get(0);
+        BooleanSupplier away =
+                () -> Tables.at(project.state().roster(), outdated.key).away();
+        project.start().until(() -> project.state().stage() instanceof Stage.Running);
+        Enactment.of(project.world, project.owner, Parameter.RULES_VERSION, 6);
+
+        outdated.conduct = ScriptedMember.Conduct.VANISHED;
+        project.until(away);
+        project.pass(3_600_000);
+        assertThat(project.charged()).isEmpty();
+
+        outdated.conduct = ScriptedMember.Conduct.HONEST;
+        project.until(() -> !away.getAsBoolean());
+        outdated.conduct = ScriptedMember.Conduct.VANISHED;
+        project.until(() -> !project.charged().isEmpty());
+        assertThat(project.charged()).containsOnly(outdated.key);
     }
 
     @ParameterizedTest
