@@ -4,10 +4,12 @@ import computer.autonet.base.Hash;
 import computer.autonet.client.ModelDispersal;
 import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.EncoderUse;
+import computer.autonet.ml.inference.PackedFunctions;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.support.Cores;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.GatewayOptions;
@@ -54,6 +56,13 @@ public final class ModelPublishCommand implements Callable<Integer> {
     @Option(names = "--no-normalize", description = "Publish the function whose vectors keep their lengths.")
     boolean keepLengths;
 
+    @Option(
+            names = "--quantize",
+            paramLabel = "TYPE",
+            description =
+                    "Publish the function that infer --quantize buys. With int4, only the quantized weights are stored.")
+    Quantization quantization = Quantization.NONE;
+
     public ModelPublishCommand(CliContext context) {
         this.context = context;
     }
@@ -64,8 +73,9 @@ public final class ModelPublishCommand implements Callable<Integer> {
         try (Session session = gateway.open(context.connector())) {
             // Fails before a long download if the gateway does not answer.
             var unused = session.await(session.client().network());
-            LocalFunction base = BaseFunctions.of(
-                    name, Quantization.NONE, new EncoderUse(embed, !keepLengths, false), output::progress);
+            LocalFunction base = PackedFunctions.sold(
+                    BaseFunctions.of(name, quantization, new EncoderUse(embed, !keepLengths, false), output::progress),
+                    Cores.DEFAULT_THREADS);
             List<BlobRef> blobs = base.function().blobs().stream().distinct().toList();
             long size = blobs.stream().mapToLong(BlobRef::size).sum();
             try (var meter = ProgressMeter.start("stored", size, ProgressMeter.BYTES)) {

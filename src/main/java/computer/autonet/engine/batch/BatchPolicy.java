@@ -12,6 +12,7 @@ import java.util.OptionalLong;
  * @param usualPrice that of the workers that may still join the market
  * @param check the share of pieces to recompute, in millionths; if empty, the default
  * @param pieceMillis the intended time of a piece, of which all other waits are multiples
+ * @param modelMillis stands for that time in the waits for a large model, if it is longer
  */
 public record BatchPolicy(
         Amount budget,
@@ -20,7 +21,8 @@ public record BatchPolicy(
         Optional<Amount> usualPrice,
         OptionalLong check,
         boolean keepGoing,
-        long pieceMillis) {
+        long pieceMillis,
+        long modelMillis) {
     public static final long DEFAULT_CHECK = Law.WHOLE / 20;
 
     /** A report is built in memory. */
@@ -35,16 +37,33 @@ public record BatchPolicy(
         PROJECT
     }
 
+    public BatchPolicy(
+            Amount budget,
+            Optional<Amount> maxPrice,
+            Market market,
+            Optional<Amount> usualPrice,
+            OptionalLong check,
+            boolean keepGoing,
+            long pieceMillis) {
+        this(budget, maxPrice, market, usualPrice, check, keepGoing, pieceMillis, 0);
+    }
+
+    /** BATCH-15: the unit of a new market's deadlines, and of the waits for providers and for their first answers. */
+    public long startMillis() {
+        return Math.max(pieceMillis, modelMillis);
+    }
+
     private boolean atProject() {
         return market == Market.PROJECT;
     }
 
     public BatchPolicy withBudget(Amount limit) {
-        return new BatchPolicy(limit, maxPrice, market, usualPrice, check, keepGoing, pieceMillis);
+        return new BatchPolicy(limit, maxPrice, market, usualPrice, check, keepGoing, pieceMillis, modelMillis);
     }
 
     public BatchPolicy withUsualPrice(Amount price) {
-        return new BatchPolicy(budget, maxPrice, market, Optional.of(price), check, keepGoing, pieceMillis);
+        return new BatchPolicy(
+                budget, maxPrice, market, Optional.of(price), check, keepGoing, pieceMillis, modelMillis);
     }
 
     /** Whether every provider up to {@code maxPrice} gets rows at once. Otherwise that is only a ceiling. */

@@ -133,7 +133,7 @@ final class PieceScheduler {
             if (range.isPresent()) {
                 double expected = pace(provider).isMeasured()
                         ? backlog + rows.units(range.get()) / pace(provider).rate()
-                        : pieceMillis;
+                        : Math.min(policy.startMillis(), longestMillis);
                 return Optional.of(start(
                         provider, range.get(), quote.price(), now, now + (long) (1.5 * expected) + pieceMillis / 2));
             }

@@ -52,7 +52,7 @@ public record MarketModelLoader(ModelPredictor builtIn, int threads) implements 
         return MarketGenerator.open(download(manifest, parameters, blobs), threads, blobs.origin());
     }
 
-    private static SavedModel download(ModelManifest manifest, Parameters parameters, BlobSource blobs) {
+    static SavedModel download(ModelManifest manifest, Parameters parameters, BlobSource blobs) {
         return new SavedModel(
                 manifest,
                 blobs.stream(manifest.frozen()).toCompletableFuture().join(),

@@ -4,6 +4,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.PackedForm;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainingException;
 import java.nio.BufferUnderflowException;
@@ -19,17 +20,20 @@ final class FunctionEncoding {
     /** The version of the requests that a language model takes, if it is not the first. */
     private static final String REQUESTS = "requests";
 
-    /** Precedes a model with one of {@link #LATER_SETTINGS}, so that release 0.5 declines it before it fetches or stakes anything. */
+    /** The version of a {@link PackedForm}. */
+    private static final String PACKED = "packed";
+
+    /** Precedes a model that release 0.5 cannot compute, so that it declines it before it fetches or stakes anything. */
     private static final byte LATER = 'N';
 
-    private static final List<String> LATER_SETTINGS = List.of(PretrainedHead.SETTING, REQUESTS);
+    private static final List<String> LATER_SETTINGS = List.of(PretrainedHead.SETTING, REQUESTS, PACKED);
 
     private FunctionEncoding() {}
 
     static byte[] write(MarketFunction function) {
         ByteBuffer out = ByteBuffer.allocate(MarketFunction.MAX_BYTES).putInt(MAGIC);
         if (function instanceof MarketFunction.Model model) {
-            if (LATER_SETTINGS.stream().anyMatch(model.manifest().settings()::containsKey)) {
+            if (isLater(model.manifest())) {
                 out.put(LATER);
             }
             model.trained()
@@ -45,6 +49,23 @@ final class FunctionEncoding {
             out.put((byte) 'L');
         }
         return Arrays.copyOf(out.array(), out.position());
+    }
+
+    private static boolean isLater(ModelManifest manifest) {
+        return LATER_SETTINGS.stream().anyMatch(manifest.settings()::containsKey)
+                || (manifest.schema().hasLabels() && Quantization.of(manifest) != Quantization.NONE);
+    }
+
+    /** Throws for a quantization, head or form that only a later release can compute, and for weights that must not travel. */
+    private static void requireSold(MarketFunction.Model model) {
+        ModelManifest manifest = model.manifest();
+        var unusedHead = PretrainedHead.of(manifest);
+        boolean packed = MarketFunction.Model.travelsPacked(manifest);
+        if (!manifest.settings().getOrDefault(REQUESTS, "2").equals("2")
+                || packed != manifest.settings().containsKey(PACKED)
+                || model.awaitsPacking()) {
+            throw unknown();
+        }
     }
 
     static MarketFunction read(byte[] description) {
@@ -69,12 +90,7 @@ final class FunctionEncoding {
                 throw unknown();
             }
             if (function instanceof MarketFunction.Model model) {
-                // Throws for a quantization or a head that only a later release can compute.
-                var unused = Quantization.of(model.manifest());
-                var unusedHead = PretrainedHead.of(model.manifest());
-                if (!model.manifest().settings().getOrDefault(REQUESTS, "2").equals("2")) {
-                    throw unknown();
-                }
+                requireSold(model);
             }
             return function;
         } catch (BufferUnderflowException | IllegalArgumentException | TrainingException e) {

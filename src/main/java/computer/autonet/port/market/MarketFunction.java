@@ -6,6 +6,7 @@ import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.MemoryAllowance;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.PackedForm;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.DeclaredModel;
@@ -31,6 +32,11 @@ public sealed interface MarketFunction {
 
     /** An estimate of the heap that a provider needs. */
     long heapBytes();
+
+    /** The size of the weights that a provider maps from its disk, outside the heap. */
+    default long mappedBytes() {
+        return 0;
+    }
 
     /** Its blobs from the network, behind the user's cache. */
     default BlobSource cached(BlobSource network) {
@@ -78,10 +84,21 @@ public sealed interface MarketFunction {
          * language models remain the functions that release 0.5 sells.
          */
         public static boolean travelsPacked(ModelManifest manifest) {
-            Quantization quantization = Quantization.of(manifest);
-            return quantization != Quantization.NONE
-                    && !manifest.schema().hasLabels()
-                    && (quantization != Quantization.INT8 || BlobRef.totalSize(manifest.frozen()) > MAX_UNPACKED_BYTES);
+            return mapsWeights(manifest)
+                    && (PackedForm.isPacked(manifest)
+                            || Quantization.of(manifest) != Quantization.INT8
+                            || BlobRef.totalSize(manifest.frozen()) > MAX_UNPACKED_BYTES);
+        }
+
+        /** An encoder rounds its weights in the heap. */
+        private static boolean mapsWeights(ModelManifest manifest) {
+            return Quantization.of(manifest) != Quantization.NONE
+                    && !manifest.schema().hasLabels();
+        }
+
+        /** Whether it must be packed before it can be sold. */
+        public boolean awaitsPacking() {
+            return travelsPacked(manifest) && !PackedForm.isPacked(manifest);
         }
 
         public boolean generates() {
@@ -108,11 +125,39 @@ public sealed interface MarketFunction {
             return blobs;
         }
 
-        /** A decoder keeps its weights as they are stored or quantized, while an encoder also decodes and packs them. */
+        /** Packed weights are cached as one file, and their blobs would double it. */
+        @Override
+        public BlobSource cached(BlobSource network) {
+            BlobSource cached = network.cached();
+            return PackedForm.isPacked(manifest)
+                    ? BlobSource.from(
+                            cached.origin(),
+                            blob -> (manifest.frozen().containsValue(blob) ? network : cached).read(blob))
+                    : cached;
+        }
+
+        @Override
+        public long mappedBytes() {
+            return mapsWeights(manifest) ? PackedForm.heldBytes(manifest) : 0;
+        }
+
+        /** An exact decoder keeps its weights as they are stored, while an encoder also decodes and packs them. */
+        private long heapForWeights() {
+            long stored = BlobRef.totalSize(manifest.frozen());
+            if (!mapsWeights(manifest)) {
+                return generates() ? stored + stored / 2 : 4 * stored;
+            }
+            long largest = manifest.frozen().values().stream()
+                    .mapToLong(BlobRef::size)
+                    .max()
+                    .orElse(0);
+            // First the blobs that are being read, and later the keys and values.
+            return Math.max(Math.min(stored, 3 * largest), mappedBytes() / 8);
+        }
+
         @Override
         public long heapBytes() {
-            long weights = Quantization.of(manifest).heldBytes(manifest.frozen());
-            return (generates() ? weights + weights / 2 : 4 * weights)
+            return heapForWeights()
                     + 8 * BlobRef.totalSize(manifest.preprocessing())
                     + MemoryAllowance.forWeights(manifest.parameterCount(), 0)
                     + 4L * Pieces.MAX_BYTES;

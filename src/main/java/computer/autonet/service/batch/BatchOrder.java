@@ -54,7 +54,8 @@ public record BatchOrder(
     BatchPolicy policy(SoldWork work) {
         BatchPolicy.Market kind =
                 work.function().isPresent() ? BatchPolicy.Market.FUNCTION : BatchPolicy.Market.PROJECT;
-        return new BatchPolicy(Amount.ZERO, maxPrice, kind, Optional.empty(), check, keepGoing, pieceMillis);
+        return new BatchPolicy(
+                Amount.ZERO, maxPrice, kind, Optional.empty(), check, keepGoing, pieceMillis, work.modelMillis());
     }
 
     BatchOrder withBudget(Amount amount) {

@@ -12,6 +12,7 @@ import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.inference.HeadlessEncoder;
 import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.inference.PackedFunctions;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
@@ -20,6 +21,7 @@ import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelPredictor;
+import computer.autonet.port.training.PackedForm;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.learning.Parameters;
@@ -52,12 +54,34 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
                 .orElseGet(() -> soldAt(
                         JobMarkets.find(session(), purchase.order().market().orElseThrow()), round));
         FileRequest.refuseIf(round != 0 && model.round() == 0, "--round needs a project", "leave it out");
-        quantization.requireSupport(model.generates());
+        if (model.definition() instanceof ModelManifest manifest) {
+            var unused = quantization.apply(manifest);
+        } else {
+            quantization.requireSupport(false);
+        }
         FileRequest.refuseIf(
                 model.quantization() != quantization,
                 "this model is sold with --quantize " + model.quantization(),
                 "give that, or choose the model with --model");
-        return model;
+        return packed(model);
+    }
+
+    /** FUNC-08: checks still open the given model, whose cached weights are the packed ones. */
+    private JobModel packed(JobModel given) {
+        Optional<LocalFunction> sold = given.function().map(local -> PackedFunctions.sold(local, threads));
+        if (sold.equals(given.function())) {
+            return given;
+        }
+        JobModel packed = JobModel.of(sold.orElseThrow(), false, given.round(), threads);
+        return new JobModel(
+                packed.definition(),
+                packed.id(),
+                packed.round(),
+                sold,
+                false,
+                true,
+                given.preprocessing(),
+                given.local());
     }
 
     private Session session() {
@@ -90,18 +114,22 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
     }
 
     private JobModel described(BlobId description, Quantization added, EncoderUse use) {
-        MarketFunction function = MarketFunction.parse(
-                session().await(session().client().getBlob(description, MarketFunction.MAX_BYTES)));
-        if (added != Quantization.NONE && function instanceof MarketFunction.Model model) {
+        MarketFunction function = HeadlessEncoder.select(
+                MarketFunction.parse(
+                        session().await(session().client().getBlob(description, MarketFunction.MAX_BYTES))),
+                use);
+        if (added != Quantization.NONE
+                && function instanceof MarketFunction.Model model
+                && !PackedForm.isPacked(model.manifest())) {
             function = new MarketFunction.Model(added.apply(model.manifest()), model.trained());
         }
-        return onNetwork(HeadlessEncoder.select(function, use), 0);
+        return onNetwork(function, 0);
     }
 
     private JobModel onNetwork(MarketFunction function, int round) {
         BlobSource files = blob -> CompletableFuture.completedFuture(
                 session().awaitTransfer(session().client().getBlob(blob.id(), blob.size())));
-        return JobModel.of(new LocalFunction(function, files.cached()), true, round, threads);
+        return JobModel.of(new LocalFunction(function, function.cached(files)), true, round, threads);
     }
 
     private JobModel soldAt(MarketClient market, int wanted) {

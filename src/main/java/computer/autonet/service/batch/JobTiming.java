@@ -27,6 +27,7 @@ record JobTiming(
         long answerBytes) {
     private static final int MAX_SAMPLES = 200;
     private static final int SAMPLE_ROWS = 32;
+    private static final int LONG_SAMPLE_SECONDS = 60;
 
     /** Its multiples spread evenly over a file, however many are taken. */
     private static final double GOLDEN_RATIO = 0.618_033_988_75;
@@ -45,7 +46,7 @@ record JobTiming(
             long size = Math.min(
                     rows.count(), sizes.batchRows() > 1 ? sizes.batchRows() : Math.max(SAMPLE_ROWS, sizes.firstRows()));
             long most = Math.min(MAX_SAMPLES, rows.count() / size);
-            while (samples.size() < most && (samples.size() < 2 || secondsSince(startNanos) - start < millis / 1e3)) {
+            while (samples.size() < most && needsMore(samples.size(), secondsSince(startNanos) - start, millis)) {
                 long from = (long) (samples.size() * GOLDEN_RATIO % 1 * (rows.count() - size));
                 samples.add(time(local, rows, new RowRange(from, from + size), sizes));
                 meter.advance(size);
@@ -61,6 +62,11 @@ record JobTiming(
                 Math.round(all * perUnit(samples, Timed::units)),
                 rows.inputBytes(),
                 Math.round(all * perUnit(samples, Timed::answerBytes)));
+    }
+
+    /** The first sample runs on cold code, unless the model is so large that compiling hardly counts. */
+    private static boolean needsMore(int samples, double seconds, long millis) {
+        return samples == 0 || seconds < Math.max(millis / 1e3, samples == 1 ? LONG_SAMPLE_SECONDS : 0);
     }
 
     /** The same job with a share of its work. */

@@ -2,8 +2,10 @@ package computer.autonet.service.batch;
 
 import computer.autonet.engine.batch.PieceFormat;
 import computer.autonet.port.market.LocalFunction;
+import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.PackedForm;
 import computer.autonet.protocol.market.SoldFunction;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -21,8 +23,19 @@ public record SoldWork(
         int round,
         PieceFormat format,
         Supplier<MarketModel> local) {
+    /** A job waits 60 piece times for providers, so this gives them the time of a download at 20 Mbit/s. */
+    private static final long PACKED_BYTES_PER_MILLI = 150_000;
+
     public static SoldWork function(LocalFunction function, PieceFormat format, Supplier<MarketModel> local) {
         return new SoldWork(Optional.of(function), false, SoldFunction.ROUND, format, local);
+    }
+
+    /** BATCH-15: grows with packed weights. The other functions keep the terms of their existing markets. */
+    long modelMillis() {
+        return function.map(LocalFunction::function)
+                .filter(each -> each instanceof MarketFunction.Model model && PackedForm.isPacked(model.manifest()))
+                .map(each -> each.mappedBytes() / PACKED_BYTES_PER_MILLI)
+                .orElse(0L);
     }
 
     Optional<SoldFunction> sold() {

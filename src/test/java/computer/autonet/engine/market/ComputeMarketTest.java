@@ -37,6 +37,8 @@ import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.GenerationJson;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.inference.PackedFunctions;
+import computer.autonet.ml.model.bert.ByteLevelBert;
 import computer.autonet.ml.model.bert.TinyHeads;
 import computer.autonet.ml.tensor.CpuFeatures;
 import computer.autonet.port.Evaluators;
@@ -87,7 +89,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Markets for a Lua function, a quantized model and the resolution of logs, with real providers and jurors on virtual time. */
@@ -243,33 +244,87 @@ class ComputeMarketTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void llama10JurorsOnJavaKernelsConfirmANativeProviderOnlyIfItQuantizes(Quantization used, @TempDir Path folder)
-            throws IOException {
+    @CsvSource({"INT8, INT8", "INT8, NONE", "INT4, INT4", "INT4, INT8"})
+    void llama10Func08JurorsOnJavaKernelsConfirmANativeProviderOnlyIfItQuantizesAsSold(
+            Quantization sold, Quantization used, @TempDir Path folder) throws IOException {
+        // The log probabilities reveal any difference in the logits.
+        List<Bytes> rows = List.of(
+                MarketJson.write(MarketJson.object()
+                        .put("prompt", "To be, or not to be")
+                        .put("max_tokens", 8)
+                        .put("logprobs", 3)),
+                MarketJson.write(MarketJson.object()
+                        .put("prompt", "Hi")
+                        .put("max_tokens", 40)
+                        .put("temperature", 1)));
+
+        judgeOnJavaKernels(TinyLlama.write(folder, 96, 200), sold, used, rows);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"vectors, INT8", "vectors, NONE", "reranker, INT8"})
+    void func08JurorsOnJavaKernelsConfirmANativeEncoderOnlyIfItQuantizes(
+            String kind, Quantization used, @TempDir Path folder) throws IOException {
+        if (kind.equals("vectors")) {
+            List<Bytes> texts = Stream.of("good", "a longer text, with many more tokens")
+                    .map(PieceRows::text)
+                    .toList();
+            judgeOnJavaKernels(ByteLevelBert.write(folder.resolve("bert"), 1), Quantization.INT8, used, texts);
+        } else {
+            Bytes pair = new TokenRows.Input(new int[] {2, 4, 3, 5, 6, 3}, 3).toBytes();
+            judgeOnJavaKernels(TinyHeads.reranker(folder), Quantization.INT8, used, List.of(pair));
+        }
+    }
+
+    private static LocalFunction sold(Path base, Quantization quantization) {
+        return PackedFunctions.sold(BaseFunctions.of(base.toString(), quantization, note -> {}), 1);
+    }
+
+    /** A provider that has {@code used} another quantization takes its weights from elsewhere. */
+    private void judgeOnJavaKernels(Path base, Quantization sold, Quantization used, List<Bytes> rows) {
         assumeTrue(CpuFeatures.kernelDescription().startsWith("native"), "the native kernels are not in use");
         enlistJurors();
-        Path base = TinyLlama.write(folder, 96, 200);
-        MarketClient market = market(BaseFunctions.of(base.toString(), Quantization.INT8, note -> {}));
-        loader = (sold, parameters, blobs) ->
-                MarketModelLoader.open(used.apply((ModelManifest) sold), parameters, blobs, 2);
+        MarketClient market = market(sold(base, sold));
+        LocalFunction other = sold(base, used);
+        loader = (manifest, parameters, blobs) -> used == sold
+                ? MarketModelLoader.open((ModelManifest) manifest, parameters, blobs, 2)
+                : MarketModelLoader.open(
+                        ((MarketFunction.Model) other.function()).manifest(), parameters, other.blobs(), 2);
         serve(market, CHEAP, "0.001");
-        // The log probabilities reveal any difference in the logits.
-        Bytes piece = Pieces.request(Stream.of("To be, or not to be", "Hi")
-                .map(prompt -> MarketJson.write(MarketJson.object()
-                        .put("prompt", prompt)
-                        .put("max_tokens", 8)
-                        .put("logprobs", 3)))
-                .toList());
-        PaidAnswer answer = MarketBuyer.open(market, BUYER, Amount.ofTokens(1)).ask(piece.toArray(), UNITS);
-        assertThat(Pieces.results(answer.output(), 2).orElseThrow())
-                .allMatch(row -> row.text().contains("completion_tokens"));
+        PaidAnswer answer = MarketBuyer.open(market, BUYER, Amount.ofTokens(1))
+                .ask(Pieces.request(rows).toArray(), UNITS);
+        assertThat(Pieces.results(answer.output(), rows.size()).orElseThrow()).noneMatch(Pieces.Row::failed);
 
-        loader = (sold, parameters, blobs) -> new JavaKernelModel(base, Quantization.of((ModelManifest) sold));
-        Amount stake = stakeAfterTrial(market, answer.request());
+        loader = (manifest, parameters, blobs) -> new JavaKernelModel(base, (ModelManifest) manifest, blobs);
+        requireRuling(market, answer, used == sold);
+    }
 
-        assertThat(stake.equals(STAKE)).isEqualTo(used == Quantization.INT8);
+    private void requireRuling(MarketClient market, PaidAnswer answer, boolean stands) {
+        assertThat(stakeAfterTrial(market, answer.request()).equals(STAKE)).isEqualTo(stands);
         assertThat(((TrialState.Opened) network.state(trials.get(0))).ruling())
-                .isEqualTo((used == Quantization.INT8 ? ChallengeOutcome.STANDS : ChallengeOutcome.FALSE).ruling());
+                .isEqualTo((stands ? ChallengeOutcome.STANDS : ChallengeOutcome.FALSE).ruling());
+    }
+
+    @Test
+    void llama22AProviderThatChangesOneTokenIsConvicted(@TempDir Path folder) throws IOException {
+        enlistJurors();
+        MarketClient market = market(sold(TinyLlama.write(folder), Quantization.INT4));
+        MarketModel.Loader honest =
+                (sold, parameters, blobs) -> MarketModelLoader.open((ModelManifest) sold, parameters, blobs, 1);
+        loader = (sold, parameters, blobs) -> (request, units, cancelled) -> {
+            try (MarketModel model = honest.load(sold, parameters, blobs)) {
+                MarketModel.Output right = model.answer(request, units, cancelled);
+                JsonNode reply = MarketJson.read(right.bytes());
+                reply.withArrayProperty("ids").set(20, reply.at("/ids/20").asInt() ^ 1);
+                return new MarketModel.Output(MarketJson.write(reply), right.units());
+            }
+        };
+        serve(market, CHEAP, "0.001");
+        Bytes request = MarketJson.write(MarketJson.object().put("prompt", "Hi").put("max_tokens", 40));
+        PaidAnswer answer = MarketBuyer.open(market, BUYER, Amount.ofTokens(1)).ask(request.toArray(), UNITS);
+
+        loader = honest;
+        requireRuling(market, answer, false);
     }
 
     @ParameterizedTest

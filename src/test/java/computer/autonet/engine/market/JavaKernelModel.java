@@ -2,37 +2,61 @@ package computer.autonet.engine.market;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.esotericsoftware.kryo.io.Output;
 import computer.autonet.base.Bytes;
 import computer.autonet.ml.inference.MarketModelLoader;
-import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.tensor.CpuFeatures;
+import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
-import computer.autonet.port.training.Quantization;
-import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.testkit.Subprocess;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/** Computes a pretrained model's answers in another JVM, on the Java kernels. Equal requests are computed once. */
+/** Checks a pretrained function's answers in another JVM, on the Java kernels and from the function's blobs. Each is checked once. */
 final class JavaKernelModel implements MarketModel {
-    private final Path folder;
-    private final Quantization quantization;
-    private final Map<Bytes, Output> answers = new HashMap<>();
+    private static final HexFormat HEX = HexFormat.of();
 
-    JavaKernelModel(Path folder, Quantization quantization) {
+    private final Path folder;
+    private final MarketFunction function;
+    private final Map<List<Bytes>, Output> outputs = new HashMap<>();
+
+    /** Copies the blobs to an existing folder. */
+    JavaKernelModel(Path folder, ModelManifest manifest, BlobSource blobs) {
         this.folder = folder;
-        this.quantization = quantization;
+        this.function = new MarketFunction.Model(manifest);
+        try {
+            for (BlobRef blob : function.blobs()) {
+                Files.write(
+                        file(folder, blob),
+                        blobs.read(blob).toCompletableFuture().join());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Path file(Path folder, BlobRef blob) {
+        return folder.resolve(blob.id().hash().toHex());
     }
 
     @Override
     public Output answer(Bytes request, int maxUnits, BooleanSupplier cancelled) {
-        return answers.computeIfAbsent(request, absent -> {
+        throw new AssertionError("a juror must pass on the claimed answer");
+    }
+
+    @Override
+    public Output recompute(Bytes request, int maxUnits, Bytes claimed, BooleanSupplier cancelled) {
+        return outputs.computeIfAbsent(List.of(request, claimed), absent -> {
             try {
                 List<String> lines = Subprocess.output(List.of(
                                 "env",
@@ -41,30 +65,40 @@ final class JavaKernelModel implements MarketModel {
                                         .toString(),
                                 "-XX:+UseSerialGC",
                                 "--add-exports=java.base/jdk.internal.module=ALL-UNNAMED",
+                                "-Dai.djl.offline=true",
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 JavaKernelModel.class.getName(),
                                 folder.toString(),
-                                quantization.name(),
-                                HexFormat.of().formatHex(request.toArray()),
-                                Integer.toString(maxUnits)))
+                                HEX.formatHex(function.toBytes()),
+                                HEX.formatHex(request.toArray()),
+                                Integer.toString(maxUnits),
+                                HEX.formatHex(claimed.toArray())))
                         .lines()
                         .toList();
                 assertThat(lines.get(0)).startsWith("Java");
-                return new Output(Bytes.of(HexFormat.of().parseHex(lines.get(1))), Integer.parseInt(lines.get(2)));
+                return new Output(Bytes.of(HEX.parseHex(lines.get(1))), Integer.parseInt(lines.get(2)));
             } catch (IOException | InterruptedException e) {
                 throw new AssertionError(e);
             }
         });
     }
 
-    public static void main(String[] arguments) {
-        SavedModel saved = Quantization.valueOf(arguments[1]).apply(LanguageModels.load(arguments[0], note -> {}));
-        try (MarketModel model = MarketModelLoader.open(saved, 1)) {
-            Output output = model.answer(
-                    Bytes.of(HexFormat.of().parseHex(arguments[2])), Integer.parseInt(arguments[3]), () -> false);
+    public static void main(String[] arguments) throws IOException {
+        var function = (MarketFunction.Model) MarketFunction.parse(HEX.parseHex(arguments[1]));
+        List<byte[]> contents = new ArrayList<>();
+        for (BlobRef blob : function.blobs()) {
+            contents.add(Files.readAllBytes(file(Path.of(arguments[0]), blob)));
+        }
+        BlobSource blobs = BlobSource.of(contents);
+        try (MarketModel model = MarketModelLoader.open(function.manifest(), function.parameters(blobs), blobs, 1)) {
+            Output output = model.recompute(
+                    Bytes.of(HEX.parseHex(arguments[2])),
+                    Integer.parseInt(arguments[3]),
+                    Bytes.of(HEX.parseHex(arguments[4])),
+                    () -> false);
             System.out.println(CpuFeatures.kernelDescription());
-            System.out.println(HexFormat.of().formatHex(output.bytes().toArray()));
+            System.out.println(HEX.formatHex(output.bytes().toArray()));
             System.out.println(output.units());
         }
     }
