@@ -150,7 +150,7 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
 
     private List<ServedModel> load() {
         var loader = new ServedModelLoader(threads, quantization, output::progress);
-        sources.forEach(source -> models.add(loader.local(nameOf(source), source)));
+        sources.forEach(source -> models.add(loader.among(sources, source).local(nameOf(source), source)));
         if (project != null) {
             try (Session session = gateway.openPatiently(new GrpcConnector())) {
                 models.add(loader.published(nameOf(project), RemoteModel.find(session, project, round)));
@@ -164,8 +164,6 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
                     () -> gateway.open(new GrpcConnector()),
                     output::progress));
         }
-        quantization.requireSupport(
-                models.stream().anyMatch(model -> model.generator().isPresent()));
         if (ignoreOptionalTools) {
             models.replaceAll(ServedModel::ignoringOptionalTools);
         }

@@ -7,6 +7,7 @@ import computer.autonet.ml.inference.EmbeddingDefaults;
 import computer.autonet.ml.inference.EmbeddingNotes;
 import computer.autonet.ml.inference.PretrainedHeads;
 import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.model.bert.QuantizedEncoders;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import computer.autonet.ml.model.bert.SentenceSettings;
 import computer.autonet.ml.model.bert.TextHeadModel;
@@ -22,34 +23,64 @@ import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Opens models that run in this process. Only those that generate text are quantized. */
+/** Opens models that run in this process. One that cannot have the quantization is refused. */
 public record ServedModelLoader(int threads, Quantization quantization, Consumer<String> progress) {
     public ServedModelLoader(int threads, Consumer<String> progress) {
         this(threads, Quantization.NONE, progress);
     }
 
-    /** Opens a folder that {@code train} wrote, or a Hugging Face model by folder or name. */
-    public ServedModel local(String name, String source) {
+    /** The loader for one of a server's sources. If any of them is a language model, only those are quantized. */
+    public ServedModelLoader among(List<String> sources, String source) {
+        if (quantization == Quantization.NONE
+                || sources.size() == 1
+                || generatesText(source)
+                || sources.stream().noneMatch(this::generatesText)) {
+            return this;
+        }
+        progress.accept(
+                "note: " + source + " stays exact, because beside a language model --quantize applies only to that");
+        return new ServedModelLoader(threads, progress);
+    }
+
+    private boolean generatesText(String source) {
+        if (isTrained(source)) {
+            return ModelFolder.manifest(Path.of(source))
+                    .filter(LanguageModels::generatesText)
+                    .isPresent();
+        }
+        var hub = new ModelHub(System.getenv(), progress);
+        return !PretrainedHeads.isImageModel(source, hub) && !PretrainedModel.isEncoder(source, hub);
+    }
+
+    private static boolean isTrained(String source) {
         Path folder = Path.of(source);
         boolean hubName = source.contains("/") && !Files.exists(folder);
-        if (!hubName && (ModelFolder.holdsModel(folder) || !Files.exists(folder.resolve(ModelHub.CONFIG)))) {
-            return open(name, ModelFolder.read(folder));
+        return !hubName && (ModelFolder.holdsModel(folder) || !Files.exists(folder.resolve(ModelHub.CONFIG)));
+    }
+
+    /** Opens a folder that {@code train} wrote, or a Hugging Face model by folder or name. */
+    public ServedModel local(String name, String source) {
+        if (isTrained(source)) {
+            return open(name, ModelFolder.read(Path.of(source)));
         }
         var hub = new ModelHub(System.getenv(), progress);
         if (PretrainedHeads.isImageModel(source, hub)) {
+            quantization.requireSupport(false);
             return images(name, PretrainedHeads.ofImages(source, false, hub, progress));
         }
         if (!PretrainedModel.isEncoder(source, hub)) {
             PretrainedHeads.warnIfUnused(source, hub, progress);
             return open(name, LanguageModels.load(source, quantization, progress));
         }
+        quantization.requireSupport(false, true);
         var pretrained = new PretrainedModel(PretrainedModel.fetch(source, 0, hub));
         return PretrainedHeads.ofTexts(source, pretrained, hub, progress)
-                .map(saved -> withHead(name, saved, pretrained))
+                .map(saved -> withHead(name, quantization.apply(saved), pretrained))
                 .orElseGet(() -> embeddings(name, pretrained));
     }
 
@@ -64,7 +95,7 @@ public record ServedModelLoader(int threads, Quantization quantization, Consumer
     }
 
     private ServedModel embeddings(String name, PretrainedModel pretrained) {
-        SentenceEncoder encoder = SentenceEncoder.pretrained(pretrained.folder(), threads);
+        SentenceEncoder encoder = SentenceEncoder.pretrained(pretrained.folder(), quantization, threads);
         SentenceSettings declared = SentenceSettings.read(pretrained.folder());
         EmbeddingNotes.forServer(declared).forEach(progress);
         Map<String, byte[]> files = EmbeddingDefaults.of(declared).addTo(pretrained.textFiles());
@@ -102,6 +133,7 @@ public record ServedModelLoader(int threads, Quantization quantization, Consumer
             return open(
                     name, remote.download(quantization.apply(manifest), remote.parameters(manifest.parameterCount())));
         }
+        quantization.requireSupport(false);
         var spec = (ModelSpec) definition;
         ModelPredictor predictor = DispatchingTrainer.withThreads(1);
         float[] parameters = remote.parameters(predictor.parameterCount(spec)).toArray();
@@ -121,7 +153,7 @@ public record ServedModelLoader(int threads, Quantization quantization, Consumer
             return ServedModel.of(
                     name, new LocalCompletionModel(LanguageModels.open(quantization.apply(saved), threads)));
         }
-        TrainableModel model = saved.open(threads);
+        TrainableModel model = QuantizedEncoders.open(quantization.apply(saved), threads);
         float[] parameters = saved.parameters().toArray();
         PredictionModel predictions =
                 PredictionModel.of(new Predictor(saved.manifest(), saved.preprocessing(), inputs -> {
@@ -129,7 +161,7 @@ public record ServedModelLoader(int threads, Quantization quantization, Consumer
                         return model.predict(parameters, inputs);
                     }
                 }));
-        Optional<EmbeddingModel> embeddings = SentenceEncoder.of(model, parameters)
+        Optional<EmbeddingModel> embeddings = SentenceEncoder.of(model, parameters, threads)
                 .filter(encoder -> saved.preprocessing().containsKey(ModelHub.TOKENIZER))
                 .map(encoder -> new LocalEmbeddingModel(encoder, saved.preprocessing(), model));
         return new ServedModel(name, Optional.empty(), embeddings, Optional.of(predictions));

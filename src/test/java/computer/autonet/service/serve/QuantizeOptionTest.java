@@ -116,9 +116,9 @@ class QuantizeOptionTest {
     void theOptionsAreRefusedWhereTheyWouldDoNothing() throws IOException {
         Path encoder = LocalModels.tinyEncoder(folder.resolve("encoder"));
         Path texts = Files.writeString(folder.resolve("texts.txt"), "good");
-        assertThatThrownBy(() -> LocalModels.predict(encoder, texts, "--quantize=int8"))
+        assertThatThrownBy(() -> LocalModels.predict(encoder, texts, "--quantize=int4"))
                 .hasMessageContaining("generates text");
-        assertThatThrownBy(() -> ServerUnderTest.start(encoder, "--quantize=int8"))
+        assertThatThrownBy(() -> ServerUnderTest.start(encoder, "--quantize=int4"))
                 .hasMessageContaining("generates text");
         assertThatThrownBy(() -> ServerUnderTest.start("--market=abcd", "--quantize=int8"))
                 .hasMessageContaining("no effect");
