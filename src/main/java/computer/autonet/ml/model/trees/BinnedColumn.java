@@ -60,9 +60,10 @@ record BinnedColumn(int input, boolean categorical, float[] thresholds, byte[] b
         return ((bits & Integer.MAX_VALUE) ^ (bits >> 31)) - (bits >> 31);
     }
 
-    private static int countBelow(long[] sorted, int key) {
+    /** The length of {@code sorted} is a power of two, and its last element is not below the key. */
+    static int countBelow(long[] sorted, int key) {
         int count = 0;
-        for (int half = MAX_BINS / 2; half > 0; half >>= 1) {
+        for (int half = sorted.length / 2; half > 0; half >>= 1) {
             count += half & (int) ((sorted[count + half - 1] - key) >> 63);
         }
         return count;

@@ -27,8 +27,15 @@ final class TableCache {
 
     private record Bins(BlobId examples, List<BinnedColumn> columns, long bytes) implements Entry {}
 
+    /** @param unused whether these are the scores of an update from which nothing has continued yet */
     @SuppressWarnings("ArrayRecordComponent") // Compared by identity.
-    private record Scores(BlobId examples, TreeEnsemble ensemble, float[][] values, long bytes) implements Entry {}
+    private record Scores(BlobId examples, TreeEnsemble ensemble, float[][] values, boolean unused) implements Entry {
+        @Override
+        public long bytes() {
+            long trees = (long) ensemble.steps() * ensemble.shape().stepSize();
+            return Float.BYTES * ((long) values.length * values[0].length + trees);
+        }
+    }
 
     /** The least recently used entry comes first. */
     private final List<Entry> entries = new ArrayList<>();
@@ -75,7 +82,7 @@ final class TableCache {
                     examples);
         }
         var prefix = (Scores) entries.remove(longest);
-        entries.add(prefix);
+        addScores(new Scores(prefix.examples(), prefix.ensemble(), prefix.values(), false));
         return added.isEmpty() ? prefix.values() : extend(prefix.ensemble(), copy(prefix.values()), added, examples);
     }
 
@@ -83,19 +90,29 @@ final class TableCache {
     private float[][] extend(TreeEnsemble prefix, float[][] scores, List<Tree> added, EncodedExamples examples) {
         if (!added.isEmpty()) {
             TreeScorer.add(added, examples, scores, loop);
-            TreeEnsemble ensemble = prefix.append(added);
-            long floats = (long) scores.length * examples.count()
-                    + (long) ensemble.steps() * ensemble.shape().stepSize();
-            add(new Scores(examples.id(), ensemble, scores, Float.BYTES * floats));
-            List<Entry> alike = entries.stream()
-                    .filter(entry ->
-                            entry instanceof Scores other && other.examples().equals(examples.id()))
-                    .toList();
-            if (alike.size() > MAX_SCORES_PER_SET) {
-                entries.remove(alike.get(0));
-            }
+            addScores(new Scores(examples.id(), prefix.append(added), scores, false));
         }
         return scores;
+    }
+
+    /**
+     * Keeps the scores that growing an update has computed; the caller must not change them afterwards. Only a lone solver's update
+     * becomes the next model, so a set keeps one such entry, and it displaces no other.
+     */
+    synchronized void keepGrown(TreeEnsemble update, EncodedExamples examples, float[][] scores) {
+        addScores(new Scores(examples.id(), update, scores, true));
+    }
+
+    private void addScores(Scores scores) {
+        List<Entry> alike = entries.stream()
+                .filter(entry -> entry instanceof Scores other
+                        && other.examples().equals(scores.examples())
+                        && other.unused() == scores.unused())
+                .toList();
+        if (alike.size() >= (scores.unused() ? 1 : MAX_SCORES_PER_SET)) {
+            entries.remove(alike.get(0));
+        }
+        add(scores);
     }
 
     static float[][] copy(float[][] scores) {

@@ -15,6 +15,11 @@ final class TreeScorer {
     private static final int BLOCK_ROWS = 2_048;
     private static final int COST_PER_TREE = 20;
 
+    /** Less work does not repay the preparation of a {@link BitsetScorer}. */
+    private static final int MIN_BITSET_ROWS = 8_192;
+
+    private static final int MIN_BITSET_TREES = 16;
+
     private final EncodedExamples examples;
     private final int numeric;
     private final int firstRow;
@@ -39,6 +44,10 @@ final class TreeScorer {
 
     /** Adds whole boosting steps to {@code scores}, which has an array of rows for each output. */
     static void add(List<Tree> trees, EncodedExamples examples, float[][] scores, ParallelLoop loop) {
+        if (examples.count() >= MIN_BITSET_ROWS && trees.size() >= MIN_BITSET_TREES) {
+            BitsetScorer.add(trees, examples, scores, loop);
+            return;
+        }
         int blocks = (examples.count() + BLOCK_ROWS - 1) / BLOCK_ROWS;
         loop.run(blocks, (long) COST_PER_TREE * trees.size() * examples.count(), (from, to) -> {
             for (int block = from; block < to; block++) {

@@ -110,10 +110,10 @@ final class TreesModel implements TrainableModel {
             losses[i] = withChecksum(meanLoss, grower.takeChecksum());
             meter.advance(1);
         }
+        TreeEnsemble update = base.append(grown);
+        cache.keepGrown(update, examples, scores);
         return new TrainedSegment(
-                new TrainingPoint(
-                        from.step() + losses.length, base.append(grown).toArray(), from.first(), from.second()),
-                losses);
+                new TrainingPoint(from.step() + losses.length, update.toArray(), from.first(), from.second()), losses);
     }
 
     /** Grows the trees of one step, and adds them to the scores. A model's first step starts from the priors, and its leaves include them. */

@@ -74,32 +74,34 @@ class TreesModelTest {
         return tree.value(~node);
     }
 
-    @Test
-    void anyValidTreesScoreAsIfEachRowWalkedThem() {
+    /** The larger tables are scored by bitsets, the last one in two batches. */
+    @ParameterizedTest
+    @CsvSource({"1100, 12, 1", "8200, 12, 1", "8200, 256, 3"})
+    void anyValidTreesScoreAsIfEachRowWalkedThem(int rows, int leaves, int outputs) {
         var random = new SplittableRandom(1);
         float[] thresholds = {-1e4f, -1, -0.25f, -0f, 0, Float.MIN_VALUE, 0.25f, 1, 1.5f, 2, 1e4f};
         List<Tree> trees = new ArrayList<>();
         for (int i = 0; i < 120; i++) {
-            var tree = new Tree.Builder(12);
-            for (int split = 0; split < i % 12; split++) {
+            var tree = new Tree.Builder(leaves);
+            for (int split = 0; split < 17 * i % leaves; split++) {
                 tree.split(
                         random.nextInt(split + 1),
                         random.nextInt(7),
                         thresholds[random.nextInt(thresholds.length)],
                         random.nextBoolean());
             }
-            trees.add(tree.build(FloatMatrix.uniform(1, 12, 1, random).values()));
+            trees.add(tree.build(FloatMatrix.uniform(1, leaves, 1, random).values()));
         }
-        EncodedExamples table = table(1_100, 1, 1);
-        ModelManifest manifest = manifest(table, SAMPLED, trees.size());
-        float[][] expected = new float[table.count()][1];
-        for (int row = 0; row < expected.length; row++) {
-            for (Tree tree : trees) {
-                expected[row][0] += walk(tree, table, row);
+        EncodedExamples table = table(rows, outputs, 1);
+        float[][] expected = new float[outputs][rows];
+        for (int i = 0; i < trees.size(); i++) {
+            for (int row = 0; row < rows; row++) {
+                expected[i % outputs][row] += walk(trees.get(i), table, row);
             }
         }
-        assertThat(open(manifest).predict(new TreeEnsemble(TreesFamily.shape(manifest), trees).toArray(), table))
-                .isDeepEqualTo(expected);
+        float[][] scores = new float[outputs][rows];
+        TreeScorer.add(trees, table, scores, new ParallelLoop(3));
+        assertThat(scores).isDeepEqualTo(expected);
     }
 
     /** TREE-06 */

@@ -1,0 +1,131 @@
+package computer.autonet.ml.model.trees;
+
+import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.protocol.learning.Tree;
+import computer.autonet.protocol.learning.TreeEnsemble;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Adds the leaves of many trees to the scores of many rows, with the bits of {@link TreeScorer} (TREE-03). A set of 64 rows is one
+ * word, so one operation divides all of them at a split, and the time does not depend on a tree's depth.
+ */
+final class BitsetScorer {
+    /** The trees of a batch share their {@link SplitTests}. With this many splits, those still fit the processor's cache. */
+    private static final int BATCH_SPLITS = 8_192;
+
+    private static final int COST_PER_TREE = 8;
+
+    /** For each byte, the word whose byte i is its bit i. */
+    private static final long[] SPREAD = IntStream.range(0, 1 << Byte.SIZE)
+            .mapToLong(bits -> IntStream.range(0, Byte.SIZE)
+                    .mapToLong(i -> ((bits >> i) & 1L) << (Byte.SIZE * i))
+                    .sum())
+            .toArray();
+
+    /**
+     * A tree as operations on numbered sets of rows. Set 0 starts with all rows. Split s keeps the rows that go left in its set,
+     * and moves the others to set s + 1.
+     *
+     * @param splits for each split, the number of its test, shifted left by a byte, and the number of its set
+     * @param values the leaf value of each set's remaining rows
+     */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    private record Program(int output, int[] splits, float[] values) {
+        static Program of(Tree tree, int output, SplitTests tests) {
+            int[] splits = new int[tree.splits()];
+            float[] values = new float[splits.length + 1];
+            values[0] = tree.value(0);
+            for (int split = 0; split < splits.length; split++) {
+                int set = splits[split];
+                splits[split] |= tests.number(tree, split) << Byte.SIZE;
+                assign(tree, tree.left(split), set, splits, values);
+                assign(tree, tree.right(split), split + 1, splits, values);
+            }
+            return new Program(output, splits, values);
+        }
+
+        private static void assign(Tree tree, int child, int set, int[] splits, float[] values) {
+            if (child < 0) {
+                values[set] = tree.value(~child);
+            } else {
+                splits[child] = set;
+            }
+        }
+    }
+
+    private final long[] sets = new long[TreeEnsemble.MAX_LEAVES];
+
+    /** Byte i of word j is the number of the set that holds row 8 j + i. */
+    private final long[] setNumbers = new long[Long.BYTES];
+
+    private BitsetScorer() {}
+
+    /** As {@link TreeScorer#add}. */
+    static void add(List<Tree> trees, EncodedExamples examples, float[][] scores, ParallelLoop loop) {
+        long splits = trees.stream().mapToLong(Tree::splits).sum();
+        long batches = splits / BATCH_SPLITS + 1;
+        for (long batch = 0; batch < batches; batch++) {
+            int from = (int) (trees.size() * batch / batches);
+            addBatch(trees.subList(from, (int) (trees.size() * (batch + 1) / batches)), from, examples, scores, loop);
+        }
+    }
+
+    private static void addBatch(
+            List<Tree> trees, int firstTree, EncodedExamples examples, float[][] scores, ParallelLoop loop) {
+        var tests = new SplitTests(trees, examples);
+        var programs = new Program[trees.size()];
+        Arrays.setAll(programs, i -> Program.of(trees.get(i), (firstTree + i) % scores.length, tests));
+        int words = (examples.count() + Long.SIZE - 1) / Long.SIZE;
+        loop.run(words, (long) COST_PER_TREE * trees.size() * examples.count(), (from, to) -> {
+            var scorer = new BitsetScorer();
+            long[] goesLeft = new long[tests.size()];
+            for (int word = from; word < to; word++) {
+                int firstRow = word * Long.SIZE;
+                int count = Math.min(Long.SIZE, examples.count() - firstRow);
+                tests.evaluate(firstRow, count, goesLeft);
+                for (Program program : programs) {
+                    scorer.divide(program.splits(), goesLeft);
+                    scorer.numberRows(program.values().length);
+                    scorer.addLeaves(program.values(), scores[program.output()], firstRow, count);
+                }
+            }
+        });
+    }
+
+    private void divide(int[] splits, long[] goesLeft) {
+        sets[0] = -1;
+        for (int split = 0; split < splits.length; split++) {
+            int set = splits[split] & 0xff;
+            long rows = sets[set];
+            long left = rows & goesLeft[splits[split] >>> Byte.SIZE];
+            sets[set] = left;
+            sets[split + 1] = rows ^ left;
+        }
+    }
+
+    /** The rows in the upper half of the sets have the highest bit in their number. Merging both halves exposes the next bit. */
+    private void numberRows(int setCount) {
+        Arrays.fill(setNumbers, 0);
+        int end = setCount;
+        for (int half = Integer.highestOneBit(setCount - 1); half > 0; half >>= 1) {
+            long upper = 0;
+            for (int set = half; set < end; set++) {
+                upper |= sets[set];
+                sets[set - half] |= sets[set];
+            }
+            for (int i = 0; i < Long.BYTES; i++) {
+                setNumbers[i] = 2 * setNumbers[i] + SPREAD[(int) (upper >>> (Byte.SIZE * i)) & 0xff];
+            }
+            end = half;
+        }
+    }
+
+    private void addLeaves(float[] values, float[] scores, int firstRow, int count) {
+        for (int i = 0; i < count; i++) {
+            scores[firstRow + i] += values[(int) (setNumbers[i >> 3] >>> (Byte.SIZE * i)) & 0xff];
+        }
+    }
+}
