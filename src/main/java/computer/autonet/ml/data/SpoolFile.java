@@ -42,6 +42,16 @@ public final class SpoolFile implements Closeable {
         append(bytes, 0, bytes.length);
     }
 
+    /** Appends the buffer's remaining bytes. */
+    public void append(ByteBuffer bytes) {
+        byte[] chunk = new byte[Math.min(CHUNK, bytes.remaining())];
+        while (bytes.hasRemaining()) {
+            int length = Math.min(chunk.length, bytes.remaining());
+            bytes.get(chunk, 0, length);
+            append(chunk, 0, length);
+        }
+    }
+
     public void append(byte[] bytes, int offset, int length) {
         try {
             for (int done = 0; done < length; done += CHUNK) {

@@ -33,6 +33,9 @@ public final class EncodedExamples implements Examples {
     /** A coordinator holds several sets in memory at once. Larger data sets are split into shards. */
     public static final int MAX_BYTES = 64 << 20;
 
+    /** Of a shard that only its owner's machine trains on (LEARN-17). No worker of a network accepts it. */
+    public static final int MAX_LOCAL_BYTES = 2 * MAX_BYTES;
+
     /** Of a count or an amount, in average labels. It keeps every gradient finite. */
     public static final float MAX_AMOUNT = 1e12f;
 
@@ -61,7 +64,6 @@ public final class EncodedExamples implements Examples {
 
     private EncodedExamples(byte[] encoded) {
         bytes = ByteBuffer.wrap(encoded);
-        require(encoded.length <= MAX_BYTES, "the set is larger than 64 MiB");
         require(bytes.getInt() == MAGIC, "the bytes do not start with AEX2");
         schema = ExampleSchema.read(bytes);
         Optional<ExampleSchema.Features> row = schema.input().featurePart();
@@ -193,6 +195,16 @@ public final class EncodedExamples implements Examples {
 
     /** As {@link #parse}, without a copy. The caller must not change the array afterwards. */
     public static EncodedExamples wrap(byte[] encoded) {
+        return wrap(encoded, MAX_BYTES);
+    }
+
+    /** As {@link #wrap}, up to {@link #MAX_LOCAL_BYTES}. */
+    public static EncodedExamples wrapLocal(byte[] encoded) {
+        return wrap(encoded, MAX_LOCAL_BYTES);
+    }
+
+    private static EncodedExamples wrap(byte[] encoded, int maxBytes) {
+        require(encoded.length <= maxBytes, "the set is larger than " + (maxBytes >> 20) + " MiB");
         try {
             return new EncodedExamples(encoded);
         } catch (BufferUnderflowException e) {
@@ -212,7 +224,12 @@ public final class EncodedExamples implements Examples {
     }
 
     public static Builder builder(ExampleSchema schema) {
-        return new Builder(schema);
+        return new Builder(schema, MAX_BYTES);
+    }
+
+    /** For up to {@link #MAX_LOCAL_BYTES}. */
+    public static Builder localBuilder(ExampleSchema schema) {
+        return new Builder(schema, MAX_LOCAL_BYTES);
     }
 
     @Override
@@ -342,6 +359,11 @@ public final class EncodedExamples implements Examples {
         return copy;
     }
 
+    /** The bytes of {@link #toBytes}, without a copy. */
+    public ByteBuffer asBuffer() {
+        return bytes.asReadOnlyBuffer().clear();
+    }
+
     @Override
     public BlobId id() {
         BlobId known = id;
@@ -381,6 +403,7 @@ public final class EncodedExamples implements Examples {
 
         private final ByteArrayOutputStream body = new ByteArrayOutputStream();
         private final byte[] row;
+        private final int maxBytes;
 
         /** Examples beyond its end have weight 1. */
         private float[] weights = {};
@@ -391,7 +414,8 @@ public final class EncodedExamples implements Examples {
         private int size;
         private int count;
 
-        private Builder(ExampleSchema schema) {
+        private Builder(ExampleSchema schema, int maxBytes) {
+            this.maxBytes = maxBytes;
             this.schema = schema;
             this.row = new byte[maxExampleBytes(schema)];
         }
@@ -520,9 +544,9 @@ public final class EncodedExamples implements Examples {
         }
 
         private Builder append(int length) {
-            require(
-                    count < MAX_COUNT && size + length <= MAX_BYTES,
-                    "a set holds at most 1,048,576 examples and 64 MiB");
+            if (count >= MAX_COUNT || size + length > maxBytes) {
+                throw malformed("a set holds at most 1,048,576 examples and " + (maxBytes >> 20) + " MiB");
+            }
             body.write(row, 0, length);
             size += length;
             if (body.size() >= CHUNK_BYTES) {
@@ -558,8 +582,7 @@ public final class EncodedExamples implements Examples {
                     .put(header)
                     .putInt(count);
             chunks.forEach(all::put);
-            return new EncodedExamples(
-                    all.put(body.toByteArray()).put(tail.array()).array());
+            return wrap(all.put(body.toByteArray()).put(tail.array()).array(), maxBytes);
         }
     }
 }

@@ -5,6 +5,7 @@ import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.data.dataset.ScoreCaveat;
+import computer.autonet.ml.data.dataset.SplitLayout;
 import computer.autonet.ml.model.llama.DpoFamily;
 import computer.autonet.ml.selection.ClassWeighting;
 import computer.autonet.ml.selection.ModelSelection;
@@ -49,13 +50,12 @@ record DataPreparation(
                     "leave it out, or give records with chosen and rejected");
         }
         JobPlanner planner = given.forFamily(chooser.family(analysis), revision);
-        ImportedData data = chooser.growsTrees()
-                ? importer.splitShared(analysis, test, planner.seed())
-                : importer.split(analysis, test, planner.seed(), planner.solvers(), planner.minRoundsPerPass());
+        var layout = new SplitLayout(
+                planner.solvers(), planner.minRoundsPerPass(), chooser.growsTrees(), planner.hasLocalDefaults());
+        ImportedData data = importer.split(analysis, test, planner.seed(), layout);
         TrainSettings settings = planner.settings();
-        Optional<ImportedData> all = settings.find(TrainOption.REFIT)
-                .map(flag -> importer.unsplit(
-                        analysis, planner.seed(), planner.solvers(), planner.minRoundsPerPass(), chooser.growsTrees()));
+        Optional<ImportedData> all =
+                settings.find(TrainOption.REFIT).map(flag -> importer.unsplit(analysis, planner.seed(), layout));
         String split = describe(data, all);
         listener.relay(split);
         if (settings.has(TrainOption.SPLIT_TIME) && all.isEmpty()) {

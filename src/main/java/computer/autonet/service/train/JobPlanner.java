@@ -25,10 +25,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Turns options into a job: its schedule, optimiser and checks. The model's family supplies the defaults.
- *
- * @param local whether the job may get the {@link LocalDefaults}; {@link #forFamily} decides
  */
-record JobPlanner(TrainSettings settings, boolean local) {
+record JobPlanner(TrainSettings settings, DefaultsSource source) {
     /** Forward multiply-adds of a training that takes about a second. Sampling a shorter one saves nothing worth its risk. */
     private static final double MIN_SAMPLED_COST = 2e9;
 
@@ -44,22 +42,37 @@ record JobPlanner(TrainSettings settings, boolean local) {
         ON
     }
 
-    /** With the defaults of a network. */
+    /** Which of a family's defaults a job gets. */
+    enum DefaultsSource {
+        NETWORK,
+        /** For a training on this machine, until {@link #forFamily} has chosen one of the others. */
+        UNDECIDED,
+        /** The {@link LocalDefaults}. The settings then name the solvers. */
+        LOCAL
+    }
+
     JobPlanner(TrainSettings settings) {
-        this(settings, false);
+        this(settings, DefaultsSource.NETWORK);
     }
 
     /** For a training on this machine. */
     static JobPlanner local(TrainSettings settings) {
-        return new JobPlanner(settings, true);
+        return new JobPlanner(settings, DefaultsSource.UNDECIDED);
     }
 
-    /** Fixes the number of solvers. Call it once, before the data is cut into shards. */
+    /** Fixes the number of solvers. Call it before the data is cut into shards. */
     JobPlanner forFamily(ModelFamily family, ReaderRevision revision) {
-        OptionalInt solvers = local ? LocalDefaults.solvers(family, settings, revision) : OptionalInt.empty();
+        if (source != DefaultsSource.UNDECIDED) {
+            return this;
+        }
+        OptionalInt solvers = LocalDefaults.solvers(family, settings, revision);
         return solvers.isPresent()
-                ? local(settings.with(TrainOption.SOLVERS, solvers.getAsInt()))
+                ? new JobPlanner(settings.with(TrainOption.SOLVERS, solvers.getAsInt()), DefaultsSource.LOCAL)
                 : new JobPlanner(settings);
+    }
+
+    boolean hasLocalDefaults() {
+        return source == DefaultsSource.LOCAL;
     }
 
     int solvers() {
@@ -108,12 +121,12 @@ record JobPlanner(TrainSettings settings, boolean local) {
                     initial,
                     data,
                     scaling,
-                    local
+                    hasLocalDefaults()
                             ? family.localDefaults(manifest, data.trainingCount(), solvers())
                             : family.defaults(manifest, data.trainingCount(), solvers()));
         }
         long examples = data.trainingCount() / roundsPerPass(data);
-        if (local) {
+        if (hasLocalDefaults()) {
             return job(initial, data, scaling, family.localDefaults(manifest, examples, solvers()));
         }
         ModelFamily.Hyperparameters plain = family.defaults(manifest, examples, solvers());

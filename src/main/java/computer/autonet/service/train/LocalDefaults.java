@@ -15,6 +15,7 @@ final class LocalDefaults {
             TrainOption.SOLVERS,
             TrainOption.ROUNDS,
             TrainOption.STEPS,
+            TrainOption.EPOCHS,
             TrainOption.LEARNING_RATE,
             TrainOption.AGGREGATION,
             TrainOption.SAMPLES,

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  *
  * @param readerVersion the {@link ReaderRevision}, from 1
  * @param treesAllowed false under rules on which {@code --model auto} could not choose trees
+ * @param localDefaults whether the training had the {@link LocalDefaults}, whose split of a large table differs
  * @param shards the SHA-256 of each encoded shard; {@code validation} is that of the validation set
  */
 record RecordedData(
@@ -34,6 +35,10 @@ record RecordedData(
         int readerVersion,
         SortedMap<String, JsonNode> options,
         boolean treesAllowed,
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean localDefaults,
+
         List<String> shards,
         String validation) {
     private static final List<ReaderRevision> READERS = List.of(ReaderRevision.values());
@@ -58,11 +63,8 @@ record RecordedData(
 
     /** Hashes the files that the workflow has just read. */
     static RecordedData of(
-            TrainWorkflow workflow,
-            Path source,
-            TrainSettings settings,
-            JobPlanner.Scaling scaling,
-            TrainingInputs read) {
+            TrainWorkflow workflow, Path source, JobPlanner planner, JobPlanner.Scaling scaling, TrainingInputs read) {
+        TrainSettings settings = planner.settings();
         DataImporter importer = workflow.importer();
         List<Input> inputs = new ArrayList<>();
         inputs.add(Input.of(
@@ -86,6 +88,7 @@ record RecordedData(
                 READERS.indexOf(importer.options().revision()) + 1,
                 RecordedOptions.write(settings),
                 scaling == JobPlanner.Scaling.ON,
+                planner.hasLocalDefaults(),
                 read.data().shardIds().stream().map(BlobId::toString).toList(),
                 read.data().validation().id().toString());
     }
@@ -127,6 +130,7 @@ record RecordedData(
                 readerVersion,
                 options,
                 treesAllowed,
+                localDefaults,
                 shards,
                 validation);
     }

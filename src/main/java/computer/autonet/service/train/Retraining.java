@@ -103,12 +103,14 @@ final class Retraining {
 
     private Result run(TrainWorkflow workflow, TrainSettings settings) {
         Path source = settings.source().orElseThrow();
-        var planner = new JobPlanner(settings);
+        var planner = new JobPlanner(
+                settings,
+                record.data().localDefaults() ? JobPlanner.DefaultsSource.LOCAL : JobPlanner.DefaultsSource.NETWORK);
         var scaling = record.data().treesAllowed() ? JobPlanner.Scaling.ON : JobPlanner.Scaling.OFF;
         TrainingInputs read = settings.hasRewards()
                 ? new EnvironmentPreparation(workflow, planner).inputs(source)
                 : DataPreparation.of(workflow, source, planner, scaling).inputs();
-        RecordedData found = RecordedData.of(workflow, source, settings, scaling, read);
+        RecordedData found = RecordedData.of(workflow, source, planner, scaling, read);
         // The cause comes first: a backbone's frozen centring depends on the images, and a text's examples on the
         // base's tokenizer.
         if (read.initial().manifest().family().equals(VisionFamily.NAME)) {

@@ -115,7 +115,7 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
                 order,
                 inputs.with(new ModelDelivery.Source(
                         settings.isRemote() ? Provenance.Origin.NETWORK : Provenance.Origin.LOCAL,
-                        RecordedData.of(this, path, settings, scaling, read),
+                        RecordedData.of(this, path, planner, scaling, read),
                         TrainingRecord.Delivery.TRAINED)));
     }
 

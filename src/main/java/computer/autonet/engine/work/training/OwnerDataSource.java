@@ -148,8 +148,7 @@ final class OwnerDataSource extends TrainingSource {
             Function<AuditData, T> use) {
         ShardCodec codec = ShardCodec.of(round.ciphers());
         BlobId shard = round.terms().shardOf(update.solver());
-        byte[] stored =
-                round.blob(shard, ShardCodec.maxBytes(round.model())).orElseThrow(() -> OwnerDataset.missing(shard));
+        byte[] stored = round.blob(shard, codec.maxBytes(round.model())).orElseThrow(() -> OwnerDataset.missing(shard));
         return use.apply(new AuditData(
                 codec.decode(stored, round.model()).orElseThrow(() -> OwnerDataset.malformed(shard)),
                 () -> codec.runKey(

@@ -68,7 +68,7 @@ public final class OwnerDataset {
                                 .thenCompose(kept -> ciphers(access, recipe))
                                 .thenCompose(ciphers -> context.outcomes()
                                         .checkedDatasets
-                                        .get(context.project(), () -> fetchAll(project, ShardCodec.of(ciphers)))));
+                                        .get(context.project(), () -> fetchAll(project, codec(ciphers)))));
     }
 
     /** Opens a public model, and returns its preprocessing files by name. */
@@ -110,7 +110,7 @@ public final class OwnerDataset {
     private CompletionStage<DatasetSize.Costs> keep(BlobId id, ShardCodec codec, ProjectState.Founded project) {
         copies.requireRoom();
         ModelDefinition model = Recipes.model(project.terms().recipe());
-        return blob(id, ShardCodec.maxBytes(model))
+        return blob(id, codec.maxBytes(model))
                 .thenApply(bytes -> codec.decodeFor(project.owner(), bytes, model)
                         .orElseThrow(() -> codec.decode(bytes, model).isPresent() ? foreign(id) : malformed(id)))
                 .thenApply(examples -> DatasetSize.costs(model, examples));
@@ -227,12 +227,16 @@ public final class OwnerDataset {
     }
 
     private CompletionStage<Examples> decode(BlobId id, ShardCodec codec, ModelDefinition model) {
-        return blob(id, ShardCodec.maxBytes(model))
+        return blob(id, codec.maxBytes(model))
                 .thenApply(bytes -> codec.decode(bytes, model).orElseThrow(() -> malformed(id)));
     }
 
     private CompletionStage<ShardCodec> codec(TaskTerms terms) {
-        return ciphers(RoundPolicies.access(terms), terms.recipe()).thenApply(ShardCodec::of);
+        return ciphers(RoundPolicies.access(terms), terms.recipe()).thenApply(this::codec);
+    }
+
+    private ShardCodec codec(ProjectCiphers ciphers) {
+        return new ShardCodec(ciphers.data().key(), context.outcomes().localShards);
     }
 
     /** Completes at once unless the project is confidential; the source of its data does not matter. */

@@ -4,6 +4,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.client.BlobCipher;
 import computer.autonet.client.ProjectCiphers;
+import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.protocol.crypto.Salt;
@@ -16,17 +17,24 @@ import java.util.Optional;
  * Converts between examples and the blobs in which an owner stores them (OWNED-17).
  *
  * @param key the data key; empty if the data is public
+ * @param local whether it reads the larger shards of a training on this machine (LEARN-17)
  */
-record ShardCodec(Optional<Salt> key) {
+record ShardCodec(Optional<Salt> key, boolean local) {
     static final ShardCodec PUBLIC = new ShardCodec(Optional.empty());
+
+    ShardCodec(Optional<Salt> key) {
+        this(key, false);
+    }
 
     static ShardCodec of(ProjectCiphers ciphers) {
         return new ShardCodec(ciphers.data().key());
     }
 
     /** An upper bound on the size of a shard's blob. */
-    static long maxBytes(ModelDefinition model) {
-        return model.maxBytes(Integer.MAX_VALUE) + Hash.SIZE + Sealing.OVERHEAD;
+    long maxBytes(ModelDefinition model) {
+        return (local ? EncodedExamples.MAX_LOCAL_BYTES : model.maxBytes(Integer.MAX_VALUE))
+                + Hash.SIZE
+                + Sealing.OVERHEAD;
     }
 
     byte[] encode(Identity owner, Examples examples) {
@@ -43,9 +51,11 @@ record ShardCodec(Optional<Salt> key) {
         return examples(new BlobCipher(key).decryptFor(owner, blob), model);
     }
 
-    private static Optional<Examples> examples(Optional<byte[]> plaintext, ModelDefinition model) {
+    private Optional<Examples> examples(Optional<byte[]> plaintext, ModelDefinition model) {
         return plaintext
-                .flatMap(ParticipantContext::examples)
+                .flatMap(bytes -> local && bytes.length > EncodedExamples.MAX_BYTES
+                        ? Optional.<Examples>of(EncodedExamples.wrapLocal(bytes))
+                        : ParticipantContext.examples(bytes))
                 .filter(examples -> examples.count() > 0 && model.accepts(examples));
     }
 

@@ -73,6 +73,9 @@ public final class SharedResults {
 
     final Memoizer<Shard, Examples> shards = new Memoizer<>(MAX_SHARD_BYTES, Examples::memory);
 
+    /** Whether the participants take the larger shards of a training on this machine (LEARN-17). */
+    volatile boolean localShards;
+
     /** The size of each data set that passed all checks. */
     final Memoizer<ProcessId, DatasetSize> checkedDatasets = new Memoizer<>(MOST_APPRAISALS, size -> 1);
 
@@ -139,8 +142,14 @@ public final class SharedResults {
     synchronized SharedResults onCpu() {
         if (onCpu == null) {
             onCpu = new SharedResults();
+            onCpu.localShards = localShards;
         }
         return onCpu;
+    }
+
+    /** LEARN-17. Call it before the first participant starts. */
+    public void acceptLocalShards() {
+        localShards = true;
     }
 
     /** Keeps a task's terms for its average and its checks, which come after the task has ended. */

@@ -97,7 +97,7 @@ final class CrossFitting {
         var features = (ExampleSchema.Features) set.schema().input();
         float[] numbers = new float[features.numeric()];
         int[] codes = new int[features.categories().size()];
-        var result = EncodedExamples.builder(set.schema());
+        var result = EncodedExamples.localBuilder(set.schema());
         for (int row = 0; row < set.count(); row++) {
             for (int input = 0; input < numbers.length; input++) {
                 numbers[input] = set.numeric(row, input);

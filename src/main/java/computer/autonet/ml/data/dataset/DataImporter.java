@@ -215,17 +215,16 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
 
     /** Encodes and shuffles the data, holds out a validation set, and cuts the rest into a multiple of {@code solvers} shards. */
     public ImportedData split(DataAnalysis data, Optional<Path> test, long seed, int solvers) {
-        return split(data, test, seed, solvers, 1);
+        return split(data, test, seed, new SplitLayout(solvers, 1, false, false));
     }
 
-    /** The same with at least {@code shardsPerSolver} shards for each solver, if there are enough examples. */
-    public ImportedData split(DataAnalysis data, Optional<Path> test, long seed, int solvers, int shardsPerSolver) {
-        return split(data, test, seed, new SetSizes(data, solvers, false, shardsPerSolver));
+    public ImportedData split(DataAnalysis data, Optional<Path> test, long seed, SplitLayout layout) {
+        return split(data, test, seed, layout.sizes(data));
     }
 
     /** The same split in as few shards as possible, for a model whose solvers should each see all the examples. */
     public ImportedData splitShared(DataAnalysis data, Optional<Path> test, long seed) {
-        return split(data, test, seed, new SetSizes(data, 1, true));
+        return split(data, test, seed, new SplitLayout(1, 1, true, false));
     }
 
     ImportedData split(DataAnalysis data, Optional<Path> test, long seed, SetSizes sizes) {
@@ -260,14 +259,13 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
     }
 
     /**
-     * Shards of all examples, including those of {@code --validation}, in the sizes of {@link #split} or, if {@code shared}, of
-     * {@link #splitShared}. The result's validation set is a sample of them.
+     * Shards of all examples, including those of {@code --validation}, in the sizes of {@link #split}.
+     * The result's validation set is a sample of them.
      */
-    public ImportedData unsplit(DataAnalysis data, long seed, int solvers, int shardsPerSolver, boolean shared) {
-        SetSizes sizes = shared ? new SetSizes(data, 1, true) : new SetSizes(data, solvers, false, shardsPerSolver);
+    public ImportedData unsplit(DataAnalysis data, long seed, SplitLayout layout) {
         List<DataAnalysis> parts = new ArrayList<>(List.of(data));
         splitting().validation().ifPresent(path -> parts.add(sources.openValidation(path, data.files())));
-        return new DataSplitter(scratch, data, WeightedRecords.EQUAL, seed, sizes, progress)
+        return new DataSplitter(scratch, data, WeightedRecords.EQUAL, seed, layout.sizes(data), progress)
                 .keepAll(parts, part -> sources.weights(part, parts), singleRule(data, splitting(), seed));
     }
 

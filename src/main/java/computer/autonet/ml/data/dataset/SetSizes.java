@@ -12,13 +12,21 @@ import java.util.function.IntToLongFunction;
  *
  * @param shared whether several solvers train on the same shard
  * @param shardsPerSolver the least number, as far as there are examples
+ * @param local whether only this machine trains and measures, which allows larger sets (LEARN-17)
  */
-record SetSizes(DataAnalysis data, int solvers, boolean shared, int shardsPerSolver) {
+record SetSizes(DataAnalysis data, int solvers, boolean shared, int shardsPerSolver, boolean local) {
     private static final int MIN_EXAMPLES = 10;
     private static final int MAX_SHARD_BYTES = 16 << 20;
 
     /** A tree learns from one shard only, so these are as large as a worker comfortably holds. */
     private static final int MAX_SHARED_BYTES = 48 << 20;
+
+    /** The rest of the limit is for the rows' weights. */
+    private static final int MAX_LOCAL_BYTES =
+            EncodedExamples.MAX_LOCAL_BYTES - Float.BYTES * EncodedExamples.MAX_COUNT;
+
+    /** Rows times classes or tags of such a shard. Trees keep several copies of these scores. */
+    private static final int MAX_LOCAL_SCORES = 1 << 23;
 
     /** Coordinators measure every update on the whole validation set. */
     private static final int MAX_VALIDATION = 10_000;
@@ -26,8 +34,11 @@ record SetSizes(DataAnalysis data, int solvers, boolean shared, int shardsPerSol
     /** Each has many scored tokens, and takes a language model about a second. */
     private static final int MAX_VALIDATION_TEXTS = 32;
 
+    /** A model of many rows improves in steps that few validation rows cannot tell from noise, and would stop too early. */
+    private static final int ROWS_PER_LOCAL_VALIDATION_ROW = 50;
+
     SetSizes(DataAnalysis data, int solvers, boolean shared) {
-        this(data, solvers, shared, 1);
+        this(data, solvers, shared, 1, false);
     }
 
     /** The most examples in one set. */
@@ -43,12 +54,23 @@ record SetSizes(DataAnalysis data, int solvers, boolean shared, int shardsPerSol
                         / (EncodedExamples.targetBytes(schema) + schema.input().maxBytes()));
     }
 
+    private long localCapacity() {
+        ExampleSchema.Target target = data.schema().target();
+        int outputs = target instanceof ExampleSchema.Classes classes
+                ? classes.count()
+                : target instanceof ExampleSchema.Tags tags ? tags.count() : 1;
+        return Math.min(capacity(MAX_LOCAL_BYTES), MAX_LOCAL_SCORES / outputs);
+    }
+
     long validationLimit() {
         return isCorpus() ? MAX_VALIDATION_TEXTS : Math.min(MAX_VALIDATION, capacity());
     }
 
     long validationTarget(long count) {
-        return Math.min(validationLimit(), DataImporter.validationSize(count));
+        long share = local && data.schema().input() instanceof ExampleSchema.Features
+                ? count / ROWS_PER_LOCAL_VALIDATION_ROW
+                : 0;
+        return Math.min(validationLimit(), Math.max(share, DataImporter.validationSize(count)));
     }
 
     void requireEnough(long count) {
@@ -74,7 +96,8 @@ record SetSizes(DataAnalysis data, int solvers, boolean shared, int shardsPerSol
                     "split by another column, or use --solvers " + training);
         }
         int bytes = shared ? MAX_SHARED_BYTES : MAX_SHARD_BYTES;
-        long needed = (training - 1) / (capacity(bytes) * solvers) + 1;
+        long capacity = shared && local ? Math.max(capacity(bytes), localCapacity()) : capacity(bytes);
+        long needed = (training - 1) / (capacity * solvers) + 1;
         long shards = Math.max(needed, Math.min(shardsPerSolver, training / solvers)) * solvers;
         if (shards > OwnerData.MAX_SHARDS) {
             throw DataLimits.exceeded(

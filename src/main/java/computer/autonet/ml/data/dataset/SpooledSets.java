@@ -5,6 +5,7 @@ import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.SpoolFile;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
+import java.nio.ByteBuffer;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ final class SpooledSets extends AbstractList<EncodedExamples> implements RandomA
         this.spool = scratch.newSpool();
         this.schema = schema;
         this.sizes = sizes;
-        this.current = EncodedExamples.builder(schema);
+        this.current = EncodedExamples.localBuilder(schema);
     }
 
     void append(byte[] record) {
@@ -47,7 +48,7 @@ final class SpooledSets extends AbstractList<EncodedExamples> implements RandomA
             return;
         }
         sets.add(write(current.build()));
-        current = EncodedExamples.builder(schema);
+        current = EncodedExamples.localBuilder(schema);
     }
 
     /** Replaces each finished set, one at a time. */
@@ -58,8 +59,8 @@ final class SpooledSets extends AbstractList<EncodedExamples> implements RandomA
     }
 
     private Extent write(EncodedExamples set) {
-        byte[] bytes = set.toBytes();
-        var extent = new Extent(spool.size(), bytes.length, set.id());
+        ByteBuffer bytes = set.asBuffer();
+        var extent = new Extent(spool.size(), bytes.remaining(), set.id());
         spool.append(bytes);
         return extent;
     }
@@ -67,7 +68,7 @@ final class SpooledSets extends AbstractList<EncodedExamples> implements RandomA
     @Override
     public EncodedExamples get(int index) {
         Extent set = sets.get(index);
-        return EncodedExamples.wrap(spool.read(set.start(), set.length()).array());
+        return EncodedExamples.wrapLocal(spool.read(set.start(), set.length()).array());
     }
 
     /** The hash of each set, without reading it. */

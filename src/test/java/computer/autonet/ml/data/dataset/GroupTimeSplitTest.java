@@ -73,7 +73,11 @@ class GroupTimeSplitTest {
                     .doesNotContainAnyElementsOf(
                             training.stream().map(Row::group).toList());
             assertSameGrouping(data.groups(), validation);
-            assertThat(rows(importer.unsplit(analysis, 1, 1, 1, true).shards().get(0), analysis))
+            assertThat(rows(
+                            importer.unsplit(analysis, 1, new SplitLayout(1, 1, true, false))
+                                    .shards()
+                                    .get(0),
+                            analysis))
                     .hasSize(1_000)
                     .doesNotHaveDuplicates();
         }
@@ -98,7 +102,8 @@ class GroupTimeSplitTest {
         Path recent = Files.writeString(temp.resolve("new.csv"), "a,w,y\n" + "0.5,7,p\n1.5,7,q\n".repeat(6));
         var options = new SplitOptions(Optional.of(recent), Optional.empty(), Optional.empty(), Optional.of("w"));
         try (var importer = new DataImporter(ReadOptions.labelled("y"), options, line -> {})) {
-            EncodedExamples all = importer.unsplit(importer.analyze(old, () -> temp), 1, 1, 1, true)
+            EncodedExamples all = importer.unsplit(
+                            importer.analyze(old, () -> temp), 1, new SplitLayout(1, 1, true, false))
                     .shards()
                     .get(0);
             assertThat(IntStream.range(0, all.count()).mapToObj(all::weight))
