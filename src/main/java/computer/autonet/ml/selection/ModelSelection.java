@@ -99,7 +99,9 @@ public final class ModelSelection {
         if (excludesTrees(kind)) {
             return AutoModel.insteadOfTrees(project.obstacle);
         }
-        return LanguageSurvey.needsMultilingual(importer, data) ? AutoModel.multilingual() : AutoModel.of(kind);
+        return LanguageSurvey.needsMultilingual(importer, data)
+                ? AutoModel.multilingual()
+                : AutoModel.of(kind, importer.options().revision());
     }
 
     private boolean excludesTrees(DataKind kind) {

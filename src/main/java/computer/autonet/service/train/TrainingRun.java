@@ -64,7 +64,10 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
         boolean estimate = settings.has(TrainOption.ESTIMATE);
         if (!settings.isRemote() && !estimate) {
             EmbeddedHost.preload();
-            return workflow.embedded(source, JobPlanner.local(settings));
+            return workflow.embedded(
+                    source,
+                    JobPlanner.local(
+                            new AutoEncoderChoice(workflow, source, settings).settle(EmbeddedNetwork::defaultLaw)));
         }
         List<Identity> members =
                 MemberArguments.resolve(
