@@ -263,7 +263,7 @@ public final class PieceBuyer {
         MarketTerms terms = market.terms();
         boolean busy = obstacle == PieceScheduler.Obstacle.BUSY;
         // Once providers have come and are of no use, others are less likely to follow.
-        long arrival = job.policy.pieceMillis()
+        long arrival = job.policy.startMillis()
                 * (quotes.providers().isEmpty() && audit.fault().isEmpty() ? PATIENCE : PATIENCE / 10);
         if (terms.hasDiscount() && quotes.busySellers() > 0) {
             arrival = Math.max(arrival, DISCOUNT_PATIENCE_MILLIS);

@@ -1,13 +1,16 @@
 package computer.autonet.service.batch;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Causes;
 import computer.autonet.base.Kind;
+import computer.autonet.client.RefusedException;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.process.Code;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
 import java.util.List;
@@ -22,6 +25,7 @@ import java.util.OptionalInt;
  * @param stakeSeconds the waits for settlements
  * @param busy the sellers that serve other jobs, if none offers this one
  * @param downloadBytes what a provider without the model must fetch first
+ * @param uploadBytes what the buyer must publish before that
  */
 record JobEstimate(
         JobTiming timing,
@@ -31,7 +35,8 @@ record JobEstimate(
         double pieceSeconds,
         double stakeSeconds,
         int busy,
-        long downloadBytes) {
+        long downloadBytes,
+        long uploadBytes) {
     private static final double UP_BYTES_PER_SECOND = 2.5e6;
     private static final double DOWN_BYTES_PER_SECOND = 12.5e6;
 
@@ -49,7 +54,7 @@ record JobEstimate(
             double pieceSeconds,
             double stakeSeconds,
             long downloadBytes) {
-        this(timing, machines, price, share, pieceSeconds, stakeSeconds, 0, downloadBytes);
+        this(timing, machines, price, share, pieceSeconds, stakeSeconds, 0, downloadBytes, 0);
     }
 
     static JobEstimate of(JobMarkets job, JobTiming timing, OptionalInt machines) {
@@ -61,10 +66,11 @@ record JobEstimate(
         double share = (double) order.share() / Law.WHOLE;
         double piece = order.pieceMillis() / 1e3;
         if (providers.isEmpty()) {
-            long download = markets.work().function().stream()
-                    .flatMap(local -> local.function().blobs().stream())
-                    .mapToLong(BlobRef::size)
-                    .sum();
+            List<BlobRef> files = markets.work()
+                    .function()
+                    .map(local -> local.function().blobs())
+                    .orElse(List.of());
+            long download = files.stream().mapToLong(BlobRef::size).sum();
             return new JobEstimate(
                     timing,
                     machines.orElseGet(() -> workers(markets)),
@@ -73,7 +79,10 @@ record JobEstimate(
                     piece,
                     0,
                     markets.busySellers(market),
-                    download);
+                    download,
+                    market.isPresent() || markets.work().published() || areStored(markets.session(), files)
+                            ? 0
+                            : download);
         }
         MarketTerms terms = market.orElseThrow().terms();
         int count = machines.orElse(providers.size());
@@ -91,6 +100,18 @@ record JobEstimate(
                 piece,
                 waits * (terms.answerMillis() + 1.25 * terms.windowMillis()) / 1e3,
                 0);
+    }
+
+    /** Asks only for the last of the largest files, and for none of its bytes. */
+    private static boolean areStored(Session session, List<BlobRef> files) {
+        return files.stream()
+                .reduce((earlier, later) -> earlier.size() > later.size() ? earlier : later)
+                .map(file -> session.await(session.client()
+                        .getBlob(file.id(), 0)
+                        .handle((empty, failure) -> failure == null
+                                || (Causes.of(failure) instanceof RefusedException refused
+                                        && refused.is(Code.TOO_LARGE)))))
+                .orElse(true);
     }
 
     /** Workers join a market only once it is funded, so this counts those that have announced themselves as solvers. */
@@ -120,11 +141,13 @@ record JobEstimate(
     Report addTo(Report report, JobTiming here) {
         double localSeconds = here.startSeconds() + here.workSeconds();
         double download = timing.units() == 0 ? 0 : downloadBytes / DOWN_BYTES_PER_SECOND;
-        boolean local = localSeconds <= networkSeconds() + download;
+        double upload = timing.units() == 0 ? 0 : uploadBytes / UP_BYTES_PER_SECOND;
+        boolean local = localSeconds <= networkSeconds() + upload + download;
         return report.with("machines", machines)
                 .with("busy machines", Optional.of(busy).filter(count -> count > 0))
                 .with("local seconds", (long) Math.ceil(localSeconds))
                 .with("network seconds", (long) Math.ceil(networkSeconds()))
+                .with("upload seconds", Math.round(upload))
                 .with("download seconds", Math.round(download))
                 .withCost("cost", price.share(timing.units(), 1))
                 .with("sooner", local ? "local" : "network")

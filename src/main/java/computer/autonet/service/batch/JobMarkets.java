@@ -116,12 +116,13 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work, long units) 
                 work.function().orElseThrow().function());
     }
 
-    /** Longer pieces get longer deadlines, up to those that workers accept. */
+    /** Longer pieces and larger models get longer deadlines, up to those that workers accept. */
     private MarketTerms fullPriceTerms(MarketDirectory directory) {
         SoldFunction sold = work.sold().orElseThrow();
         Hash founder = order.payer().key().identity().address();
         MarketTerms usual = directory.defaultTerms(sold, founder);
-        long scale = Math.max(1, Math.min(MAX_TIME_SCALE, order.pieceMillis() / BatchOrder.DEFAULT_PIECE_MILLIS));
+        long scale = Math.max(
+                1, Math.min(MAX_TIME_SCALE, order.policy(work).startMillis() / BatchOrder.DEFAULT_PIECE_MILLIS));
         return MarketTerms.ofFunction(
                         sold,
                         usual.court(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.app.demo.LocalMarket;
 import computer.autonet.base.Amount;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Tables;
@@ -15,7 +16,11 @@ import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.PackedForm;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
@@ -31,6 +36,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** SELL-07: the default price as a buyer sees it. */
@@ -107,6 +113,38 @@ class DefaultPriceTest {
         assertThat(job.policyAt(job.create()).accepts(Amount.parseTokens("0.000079"), Amount.parseTokens("0.00001")))
                 .as("one seller at the base price does not exclude the others")
                 .isTrue();
+    }
+
+    @Test
+    void batch15PackedWeightsLengthenDeadlinesAndCountInTheEstimate() {
+        ModelManifest shape = SizedModels.decoder(32, 4_096, 14_336).manifest();
+        byte[] last = new byte[1_000];
+        Map<String, BlobRef> weights = new TreeMap<>();
+        for (int i = 0; i < 100; i++) {
+            weights.put("w" + i, new BlobRef(BlobId.of(i == 99 ? last : new byte[i]), 50_000_000));
+        }
+        ModelManifest large = shape.withFiles(weights, Map.of());
+        JobMarkets packed =
+                job(new MarketFunction.Model(PackedForm.mark(Quantization.INT4.apply(large))), "1", Optional.empty());
+        JobMarkets earlier = job(new MarketFunction.Model(Quantization.INT8.apply(large)), "1", Optional.empty());
+        var timing = new JobTiming(1, 2_000, 1, 1_000, 0, 0);
+        Supplier<String> estimate = () -> JobEstimate.of(packed, timing, OptionalInt.of(8))
+                .addTo(new Report(), timing)
+                .json();
+
+        assertThat(estimate.get())
+                .contains(
+                        "\"uploadSeconds\":2000", "\"downloadSeconds\":400", "\"sooner\":\"local", "\"cost\":\"0.11\"");
+        network.result(network.client().putBlob(BUYER, last));
+        assertThat(estimate.get()).contains("\"uploadSeconds\":0", "\"sooner\":\"network");
+
+        assertThat(earlier.create().terms().answerMillis()).isEqualTo(180_000);
+        MarketClient market = packed.create();
+        assertThat(market.terms().answerMillis()).isEqualTo(540_000);
+        assertThat(market.terms().windowMillis()).isEqualTo(1_800_000);
+        assertThat(60 * packed.policyAt(market).startMillis())
+                .as("5 GB at 20 Mbit/s")
+                .isBetween(1_999_000L, 2_000_000L);
     }
 
     @Test
