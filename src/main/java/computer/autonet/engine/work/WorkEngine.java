@@ -107,6 +107,12 @@ public final class WorkEngine implements AutoCloseable {
         speed = automatically ? SpeedCheck.Mode.ANY_PROJECT : SpeedCheck.Mode.CHOSEN_PROJECT;
     }
 
+    /** For the network inside a local training, whose shards may be larger than those of strangers (LEARN-17). */
+    public WorkEngine withLocalShards() {
+        outcomes.acceptLocalShards();
+        return this;
+    }
+
     /** Why participants do not stake in a project with these terms, if its court is the reason. */
     public Optional<RefusedException> courtObjection(ProjectTerms terms) {
         return RoundPolicies.settlement(terms)
