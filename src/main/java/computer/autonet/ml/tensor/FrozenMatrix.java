@@ -1,6 +1,5 @@
 package computer.autonet.ml.tensor;
 
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -43,10 +42,6 @@ public final class FrozenMatrix {
         this.quantized = quantized;
         this.bf16 =
                 quantized == null && Arrays.stream(blocks).allMatch(block -> block.format() == FrozenBlock.Format.BF16);
-    }
-
-    public static FrozenMatrix ofInt8(int rows, int columns, ByteBuffer packed) {
-        return WeightFormat.INT8.view(rows, columns, packed);
     }
 
     private static FrozenBlock[] pack(int rows, int columns, RowReader reader) {

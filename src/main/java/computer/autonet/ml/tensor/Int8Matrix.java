@@ -1,13 +1,13 @@
 package computer.autonet.ml.tensor;
 
+import static computer.autonet.ml.tensor.WeightFormat.BLOCK_ROWS;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /** A matrix of signed bytes (KERNEL-16). Each line of levels holds a pair of columns. */
-public final class Int8Matrix extends QuantizedMatrix {
-    public static final int BLOCK_ROWS = WeightFormat.BLOCK_ROWS;
-
+final class Int8Matrix extends QuantizedMatrix {
     static final int GROUP = 64;
     static final int GROUP_BYTES = (1 + GROUP / 2) * LINE;
 
@@ -17,12 +17,8 @@ public final class Int8Matrix extends QuantizedMatrix {
         super(WeightFormat.INT8, rows, columns, packed);
     }
 
-    public static long byteSize(int rows, int columns) {
-        return WeightFormat.INT8.byteSize(rows, columns);
-    }
-
     /** As {@link WeightFormat#quantize}. */
-    public static void quantize(int rows, int columns, FrozenMatrix.RowReader reader, ByteBuffer target) {
+    static void quantize(int rows, int columns, FrozenMatrix.RowReader reader, ByteBuffer target) {
         int groups = Gemm.ceilDiv(columns, GROUP);
         float[] values = new float[groups * GROUP];
         short[] block = new short[groups * GROUP_BYTES / Short.BYTES];

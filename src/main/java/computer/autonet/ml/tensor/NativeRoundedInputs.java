@@ -4,7 +4,10 @@ import static computer.autonet.ml.tensor.WeightFormat.BLOCK_ROWS;
 
 import java.util.Objects;
 
-/** Rounded inputs of the native kernels: ordered as in {@link ScalarRoundedInputs}, as words. For 8-bit weights a word has two levels. For 4-bit weights it has four, and one more word follows each group (see int4.c). */
+/**
+ * Rounded inputs of the native kernels, ordered as in {@link ScalarRoundedInputs}. For 8-bit weights a word has two levels. For 4-bit
+ * weights it has four, and one more word follows each group (see int4.c).
+ */
 final class NativeRoundedInputs implements RoundedInputs {
     private final WeightFormat format;
     private final MatrixView x;
@@ -17,9 +20,8 @@ final class NativeRoundedInputs implements RoundedInputs {
         this.format = format;
         this.x = x;
         this.scales = new float[Gemm.ceilDiv(x.columns(), format.group) * x.rows()];
-        this.words = new int
-                [Math.multiplyExact(
-                        scales.length, format == WeightFormat.INT4 ? format.group / 4 + 1 : format.group / 2)];
+        int groupWords = format == WeightFormat.INT4 ? format.group / 4 + 1 : format.group / 2;
+        this.words = new int[Math.multiplyExact(scales.length, groupWords)];
         NativeCalls.roundInputs(
                 format == WeightFormat.INT4,
                 x.rows(),

@@ -57,19 +57,18 @@ record VectorRoundedInputs(float[] levels, float[] scales) implements RoundedInp
             swap(weight, block, results);
             for (int input = 0; input < scales.length; input += rows) {
                 source.get(words);
-                if (rows == 1 && int4) {
+                if (int4) {
                     VectorInt4Levels.widen(words, panel);
-                    VectorInt4Levels.sumRow(levels, input * group, panel, sums);
-                } else if (rows == 1) {
-                    sumRow(input * group, words, sums);
-                } else {
-                    if (int4) {
-                        VectorInt4Levels.widen(words, panel);
-                    } else {
-                        widen(words, panel);
-                    }
+                } else if (rows > 1) {
+                    widen(words, panel);
+                }
+                if (rows > 1) {
                     Arrays.fill(sums, 0);
                     PRODUCT.multiplyRows(rows, group, levels, input * group, group, panel, 0, sums, 0, BLOCK_ROWS);
+                } else if (int4) {
+                    VectorInt4Levels.sumRow(levels, input * group, panel, sums);
+                } else {
+                    sumRow(input * group, words, sums);
                 }
                 addScaled(input, rows, words, sums, results);
             }
