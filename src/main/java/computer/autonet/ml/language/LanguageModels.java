@@ -1,5 +1,6 @@
 package computer.autonet.ml.language;
 
+import computer.autonet.base.Causes;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.folder.ModelFolder;
@@ -27,6 +28,7 @@ import computer.autonet.port.training.PackedForm;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.UserError;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -35,6 +37,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -108,11 +111,28 @@ public final class LanguageModels {
         }
         Quantization quantization = Quantization.of(trained.manifest());
         requireCompatible(quantization, engine);
-        var decoder = new LlamaDecoder(
-                engine.apply(new LlamaFamily().openForGeneration(model, origin, threads), threads),
-                model.parameters().toArray(),
-                threads);
-        var tokenizer = new ChatTokenizer(model.preprocessing(), decoder.shape().vocabulary());
+        var family = new LlamaFamily();
+        family.requireRoomForGeneration(model.manifest());
+        int vocabulary = DecoderShape.of(model.manifest()).vocabulary();
+        // On a second start the tokenizer takes as long as the weights.
+        CompletableFuture<ChatTokenizer> loading = CompletableFuture.supplyAsync(
+                () -> new ChatTokenizer(model.preprocessing(), vocabulary),
+                task -> DaemonThreads.start("autonet-tokenizer", task));
+        LlamaDecoder decoder;
+        ChatTokenizer tokenizer;
+        try {
+            decoder = new LlamaDecoder(
+                    engine.apply(family.openForGeneration(model, origin, threads), threads),
+                    model.parameters().toArray(),
+                    threads);
+            tokenizer = loading.join();
+        } catch (RuntimeException e) {
+            var unused = loading.thenAccept(ChatTokenizer::close);
+            if (Causes.of(e) instanceof Error error) {
+                throw error;
+            }
+            throw Causes.of(e) instanceof RuntimeException cause ? cause : e;
+        }
         Set<Integer> endTokens = new HashSet<>(input.endTokens());
         tokenizer.endToken().ifPresent(endTokens::add);
         var batch = new BatchRunner(decoder, threads, HeapShare.Weights.of(model.manifest()));

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -184,13 +185,28 @@ public final class ModelHub {
                             + ImageProcessor.FILE + " for images");
         }
         checkSize(found.toString(), Files.size(found), limit);
-        if (!isComplete(found, file)) {
+        if (!isLargeClosedTokenizer(found, file) && !isComplete(found, file)) {
             throw new DataException(
                     Reason.MODEL_MALFORMED,
                     found + " is truncated or not a valid " + file + damage(found),
                     "delete it and download it again; in a Git clone, run git lfs pull");
         }
         return found;
+    }
+
+    /** Spares each start a pass over megabytes of JSON. A download was checked in full, and the tokenizer's reader finds other damage. */
+    private static boolean isLargeClosedTokenizer(Path path, String file) throws IOException {
+        if (!file.equals(TOKENIZER) || Files.size(path) < 1 << 20) {
+            return false;
+        }
+        try (var in = Files.newInputStream(path)) {
+            int first = in.read();
+            in.skipNBytes(Files.size(path) - 5);
+            return first == '{'
+                    && new String(in.readNBytes(4), StandardCharsets.US_ASCII)
+                            .strip()
+                            .endsWith("}");
+        }
     }
 
     /** What the safetensors reader finds, which names the tensor. */

@@ -37,9 +37,9 @@ public final class ChatTokenizer implements AutoCloseable {
 
     /** Takes the preprocessing files of a model that has {@code vocabularySize} embeddings. */
     public ChatTokenizer(Map<String, byte[]> files, int vocabularySize) {
-        this.vocabulary = new TokenVocabulary(json(files, "tokenizer.json"));
+        this.vocabulary = parse(files, "tokenizer.json", TokenVocabulary::read);
         this.vocabularySize = vocabularySize;
-        JsonNode config = json(files, CONFIG);
+        JsonNode config = parse(files, CONFIG, JSON::readTree);
         JsonNode templates = config.path("chat_template");
         this.templateSource = named(templates, "default").orElse(templates.asText(""));
         this.toolTemplateSource = named(templates, "tool_use").orElse(templateSource);
@@ -62,9 +62,13 @@ public final class ChatTokenizer implements AutoCloseable {
                 .findFirst();
     }
 
-    private static JsonNode json(Map<String, byte[]> files, String name) {
+    private interface JsonReader<T> {
+        T read(byte[] content) throws IOException;
+    }
+
+    private static <T> T parse(Map<String, byte[]> files, String name, JsonReader<T> reader) {
         try {
-            return JSON.readTree(files.getOrDefault(name, new byte[0]));
+            return reader.read(files.getOrDefault(name, new byte[0]));
         } catch (IOException e) {
             throw new DataException(
                     DataException.Reason.MODEL_MALFORMED,

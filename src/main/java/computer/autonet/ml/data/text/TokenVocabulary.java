@@ -1,6 +1,12 @@
 package computer.autonet.ml.data.text;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,7 +29,37 @@ final class TokenVocabulary {
     private final Map<Integer, byte[]> bytes = new HashMap<>();
     private final Map<String, Integer> specials = new TreeMap<>();
 
-    TokenVocabulary(JsonNode definition) {
+    /** Builds no tree of the merges, which are most of the file. */
+    static TokenVocabulary read(byte[] file) throws IOException {
+        // Interning the name of each token would take as long as all the rest.
+        JsonFactory factory = JsonFactory.builder()
+                .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                .build();
+        try (JsonParser parser = factory.createParser(file)) {
+            parser.nextToken();
+            return new TokenVocabulary(withoutMerges(parser, false));
+        }
+    }
+
+    private static JsonNode withoutMerges(JsonParser parser, boolean inModel) throws IOException {
+        ObjectNode object = JSON.createObjectNode();
+        if (!parser.isExpectedStartObjectToken()) {
+            parser.skipChildren();
+            return object;
+        }
+        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            parser.nextToken();
+            if (inModel && name.equals("merges")) {
+                parser.skipChildren();
+            } else {
+                object.set(
+                        name, !inModel && name.equals("model") ? withoutMerges(parser, true) : JSON.readTree(parser));
+            }
+        }
+        return object;
+    }
+
+    private TokenVocabulary(JsonNode definition) {
         boolean byteLevel = definition.path("decoder").findValuesAsText("type").contains("ByteLevel");
         Function<String, byte[]> decode =
                 byteLevel ? TokenVocabulary::fromByteLevel : TokenVocabulary::fromSentencePiece;
