@@ -7,6 +7,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.port.llm.LocalModel;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.court.CourtRules;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.NetworkCourt;
@@ -88,6 +89,19 @@ class FirstCourtsTest {
         assertThatThrownBy(() ->
                         GenesisCodec.fromJson(json.replace("\"rules-version\": \"6\"", "\"rules-version\": \"5\"")))
                 .hasMessageContaining("version 6");
+    }
+
+    @Test
+    void gen07TheQuantizationOfTheJudgesIsInTheGenesisAndInTheNodesSettings() throws IOException {
+        Path model = TinyJudge.approving(home.resolve("model"));
+        create("--judges=" + model, "--quantize=int4");
+
+        try (LocalModel opened = TinyJudge.open(model, Quantization.INT4)) {
+            assertThat(GenesisCodec.fromJson(file("genesis.json")).judiciary().judge())
+                    .isEqualTo(opened.enlistment().name());
+        }
+        assertThat(file("network.conf")).contains("autonet.judge-quantize = int4");
+        assertThat(file("a.node.conf")).contains("autonet.judge-quantize = int4");
     }
 
     @ParameterizedTest

@@ -11,19 +11,27 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** Reports a lack of disk space for a language model before its weights are downloaded (LLAMA-11). */
-record DiskRoom(ModelHub hub, ModelCache cache) {
+record DiskRoom(ModelHub hub, ModelCache cache, ToLongFunction<File> freeBytes) {
+    /** Some file systems report no size. */
+    static DiskRoom ofUser(ModelHub hub) {
+        return new DiskRoom(
+                hub,
+                ModelCache.ofUser(),
+                folder -> folder.getTotalSpace() == 0 ? Long.MAX_VALUE : folder.getUsableSpace());
+    }
+
     /** Throws if the download cannot fit, and warns if the quantized weights cannot be cached afterwards. */
     void check(PretrainedDecoder model, Quantization planned) {
         long missing = model.hubName().isEmpty() ? 0 : missingBytes(model);
         File folder = model.folder().toFile();
-        // Some file systems report no size.
-        if (missing <= 0 || folder.getTotalSpace() == 0) {
+        if (missing <= 0) {
             return;
         }
-        long free = folder.getUsableSpace();
+        long free = freeBytes.applyAsLong(folder);
         if (missing > free) {
             throw new DataException(
                     DataException.Reason.FILE_NOT_WRITTEN,

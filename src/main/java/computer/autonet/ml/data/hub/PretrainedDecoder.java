@@ -12,7 +12,6 @@ import computer.autonet.ml.model.llama.DecoderCheckpoint;
 import computer.autonet.ml.model.llama.DecoderMemory;
 import computer.autonet.ml.model.llama.DecoderShape;
 import computer.autonet.ml.model.llama.LlamaConfig;
-import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.Quantization;
 import java.io.IOException;
@@ -87,7 +86,7 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape,
     }
 
     private void fetchWeights(ModelHub hub, Quantization planned) {
-        new DiskRoom(hub, ModelCache.ofUser()).check(this, planned);
+        DiskRoom.ofUser(hub).check(this, planned);
         String name = hubName.isEmpty() ? folder.toString() : hubName;
         fetchWeights(name, hub);
         if (PretrainedModel.isEmbeddingDecoder(name, hub)) {
