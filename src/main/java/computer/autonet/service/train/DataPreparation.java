@@ -51,7 +51,7 @@ record DataPreparation(
         }
         JobPlanner planner = given.forFamily(chooser.family(analysis), revision);
         var layout = new SplitLayout(
-                planner.solvers(), planner.minRoundsPerPass(), chooser.growsTrees(), planner.hasLocalDefaults());
+                planner.solvers(), planner.minRoundsPerPass(), chooser.growsTrees(), planner.hasLocalSplit());
         ImportedData data = importer.split(analysis, test, planner.seed(), layout);
         TrainSettings settings = planner.settings();
         Optional<ImportedData> all =

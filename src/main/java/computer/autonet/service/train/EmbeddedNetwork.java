@@ -109,7 +109,9 @@ final class EmbeddedNetwork implements AutoCloseable {
         var client = new NetworkClient(host.api(), Witness.NONE, timer);
         engineFor = role -> engines.computeIfAbsent(
                 trainers.apply(role),
-                trainer -> new WorkEngine(client, trainer, store, threads, () -> true, events).withoutSpeedTest());
+                trainer -> new WorkEngine(client, trainer, store, threads, () -> true, events)
+                        .withoutSpeedTest()
+                        .withLocalShards());
         host.certifyWith(() -> engines.values().stream()
                 .flatMap(engine -> engine.members().stream())
                 .toList());

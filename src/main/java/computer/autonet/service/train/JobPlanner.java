@@ -4,6 +4,7 @@ import computer.autonet.engine.work.training.OpenedTrace;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.model.ClassWeights;
+import computer.autonet.ml.model.trees.TreesFamily;
 import computer.autonet.ml.selection.ClassWeighting;
 import computer.autonet.ml.selection.ModelSelection;
 import computer.autonet.port.training.BoostedFamily;
@@ -47,7 +48,9 @@ record JobPlanner(TrainSettings settings, DefaultsSource source) {
         NETWORK,
         /** For a training on this machine, until {@link #forFamily} has chosen one of the others. */
         UNDECIDED,
-        /** The {@link LocalDefaults}. The settings then name the solvers. */
+        /** The solvers and schedule of a network, on the larger sets of a local training (LEARN-17). */
+        LOCAL_SPLIT,
+        /** Those sets, and the {@link LocalDefaults}. The settings then name the solvers. */
         LOCAL
     }
 
@@ -60,18 +63,29 @@ record JobPlanner(TrainSettings settings, DefaultsSource source) {
         return new JobPlanner(settings, DefaultsSource.UNDECIDED);
     }
 
-    /** Fixes the number of solvers. Call it before the data is cut into shards. */
+    /**
+     * Fixes the number of solvers. Call it before the data is cut into shards.
+     *
+     * @param revision an earlier one prepares a run that an earlier release started
+     */
     JobPlanner forFamily(ModelFamily family, ReaderRevision revision) {
         if (source != DefaultsSource.UNDECIDED) {
             return this;
         }
-        OptionalInt solvers = LocalDefaults.solvers(family, settings, revision);
+        if (!revision.isAtLeast(ReaderRevision.FIFTH)) {
+            return new JobPlanner(settings);
+        }
+        OptionalInt solvers = LocalDefaults.solvers(family, settings);
         return solvers.isPresent()
                 ? new JobPlanner(settings.with(TrainOption.SOLVERS, solvers.getAsInt()), DefaultsSource.LOCAL)
-                : new JobPlanner(settings);
+                : new JobPlanner(settings, DefaultsSource.LOCAL_SPLIT);
     }
 
-    boolean hasLocalDefaults() {
+    boolean hasLocalSplit() {
+        return source == DefaultsSource.LOCAL_SPLIT || hasLocalDefaults();
+    }
+
+    private boolean hasLocalDefaults() {
         return source == DefaultsSource.LOCAL;
     }
 
@@ -117,13 +131,12 @@ record JobPlanner(TrainSettings settings, DefaultsSource source) {
         ModelManifest manifest = initial.manifest();
         ModelFamily family = ModelFamily.named(manifest.family());
         if (family instanceof BoostedFamily) {
-            return treeJob(
-                    initial,
-                    data,
-                    scaling,
-                    hasLocalDefaults()
-                            ? family.localDefaults(manifest, data.trainingCount(), solvers())
-                            : family.defaults(manifest, data.trainingCount(), solvers()));
+            long rows = data.trainingCount();
+            if (!hasLocalDefaults()) {
+                return treeJob(initial, data, scaling, family.defaults(manifest, rows, solvers()));
+            }
+            SavedModel start = settings.has(TrainOption.FROM) ? initial : TreesFamily.withLocalSettings(initial, rows);
+            return treeJob(start, data, scaling, family.localDefaults(start.manifest(), rows, solvers()));
         }
         long examples = data.trainingCount() / roundsPerPass(data);
         if (hasLocalDefaults()) {

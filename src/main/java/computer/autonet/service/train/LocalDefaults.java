@@ -1,6 +1,5 @@
 package computer.autonet.service.train;
 
-import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.port.training.ModelFamily;
 import java.util.List;
 import java.util.OptionalInt;
@@ -10,7 +9,7 @@ import java.util.OptionalInt;
  * averaging their work rarely earns its time. {@link ModelFamily#localSolvers} and {@link ModelFamily#localDefaults} have the numbers.
  */
 final class LocalDefaults {
-    /** What these options do depends on the number of solvers and on the schedule, so each keeps all defaults of a network. */
+    /** What these options do depends on the number of solvers and on the schedule, so each keeps those of a network. */
     private static final List<TrainOption<?>> SCHEDULE_OPTIONS = List.of(
             TrainOption.SOLVERS,
             TrainOption.ROUNDS,
@@ -23,15 +22,8 @@ final class LocalDefaults {
 
     private LocalDefaults() {}
 
-    /**
-     * The number of solvers; empty if the training gets the defaults of a network.
-     *
-     * @param revision an earlier one prepares a run that an earlier release started
-     */
-    static OptionalInt solvers(ModelFamily family, TrainSettings settings, ReaderRevision revision) {
-        return revision.isAtLeast(ReaderRevision.FIFTH)
-                        && SCHEDULE_OPTIONS.stream().noneMatch(settings::has)
-                ? family.localSolvers()
-                : OptionalInt.empty();
+    /** The number of solvers; empty if the training gets those of a network, and its schedule. */
+    static OptionalInt solvers(ModelFamily family, TrainSettings settings) {
+        return SCHEDULE_OPTIONS.stream().anyMatch(settings::has) ? OptionalInt.empty() : family.localSolvers();
     }
 }

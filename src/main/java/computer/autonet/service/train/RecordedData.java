@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param readerVersion the {@link ReaderRevision}, from 1
  * @param treesAllowed false under rules on which {@code --model auto} could not choose trees
- * @param localDefaults whether the training had the {@link LocalDefaults}, whose split of a large table differs
+ * @param localSplit whether a large table got the larger sets of a training on one machine (LEARN-17)
  * @param shards the SHA-256 of each encoded shard; {@code validation} is that of the validation set
  */
 record RecordedData(
@@ -37,7 +37,7 @@ record RecordedData(
         boolean treesAllowed,
 
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean localDefaults,
+        boolean localSplit,
 
         List<String> shards,
         String validation) {
@@ -88,7 +88,7 @@ record RecordedData(
                 READERS.indexOf(importer.options().revision()) + 1,
                 RecordedOptions.write(settings),
                 scaling == JobPlanner.Scaling.ON,
-                planner.hasLocalDefaults(),
+                planner.hasLocalSplit(),
                 read.data().shardIds().stream().map(BlobId::toString).toList(),
                 read.data().validation().id().toString());
     }
@@ -130,7 +130,7 @@ record RecordedData(
                 readerVersion,
                 options,
                 treesAllowed,
-                localDefaults,
+                localSplit,
                 shards,
                 validation);
     }

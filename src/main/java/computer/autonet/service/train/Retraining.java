@@ -105,7 +105,7 @@ final class Retraining {
         Path source = settings.source().orElseThrow();
         var planner = new JobPlanner(
                 settings,
-                record.data().localDefaults() ? JobPlanner.DefaultsSource.LOCAL : JobPlanner.DefaultsSource.NETWORK);
+                record.data().localSplit() ? JobPlanner.DefaultsSource.LOCAL_SPLIT : JobPlanner.DefaultsSource.NETWORK);
         var scaling = record.data().treesAllowed() ? JobPlanner.Scaling.ON : JobPlanner.Scaling.OFF;
         TrainingInputs read = settings.hasRewards()
                 ? new EnvironmentPreparation(workflow, planner).inputs(source)

@@ -541,7 +541,7 @@ class VerifyModelTest {
                 .as("fields on which this model does not depend")
                 .allMatch(
                         pointer -> pointer.matches(
-                                "/data/inputs/0/digest.*|/withdrawnRounds|/data/(treesAllowed|localDefaults)|.*/(momentum|averaged|eightBit|patience|proposers|samples|hiddenTasks|challengeMillis)"));
+                                "/data/inputs/0/digest.*|/withdrawnRounds|/data/(treesAllowed|localSplit)|.*/(momentum|averaged|eightBit|patience|proposers|samples|hiddenTasks|challengeMillis)"));
     }
 
     @Test

@@ -12,9 +12,16 @@ import java.util.function.IntToLongFunction;
  *
  * @param shared whether several solvers train on the same shard
  * @param shardsPerSolver the least number, as far as there are examples
- * @param local whether only this machine trains and measures, which allows larger sets (LEARN-17)
+ * @param largeValidation whether a large table gets more validation rows than on a network (LEARN-17)
+ * @param largeShards whether a shard may be larger than a network's workers accept
  */
-record SetSizes(DataAnalysis data, int solvers, boolean shared, int shardsPerSolver, boolean local) {
+record SetSizes(
+        DataAnalysis data,
+        int solvers,
+        boolean shared,
+        int shardsPerSolver,
+        boolean largeValidation,
+        boolean largeShards) {
     private static final int MIN_EXAMPLES = 10;
     private static final int MAX_SHARD_BYTES = 16 << 20;
 
@@ -38,7 +45,7 @@ record SetSizes(DataAnalysis data, int solvers, boolean shared, int shardsPerSol
     private static final int ROWS_PER_LOCAL_VALIDATION_ROW = 50;
 
     SetSizes(DataAnalysis data, int solvers, boolean shared) {
-        this(data, solvers, shared, 1, false);
+        this(data, solvers, shared, 1, false, false);
     }
 
     /** The most examples in one set. */
@@ -67,7 +74,7 @@ record SetSizes(DataAnalysis data, int solvers, boolean shared, int shardsPerSol
     }
 
     long validationTarget(long count) {
-        long share = local && data.schema().input() instanceof ExampleSchema.Features
+        long share = largeValidation && data.schema().input() instanceof ExampleSchema.Features
                 ? count / ROWS_PER_LOCAL_VALIDATION_ROW
                 : 0;
         return Math.min(validationLimit(), Math.max(share, DataImporter.validationSize(count)));
@@ -96,7 +103,7 @@ record SetSizes(DataAnalysis data, int solvers, boolean shared, int shardsPerSol
                     "split by another column, or use --solvers " + training);
         }
         int bytes = shared ? MAX_SHARED_BYTES : MAX_SHARD_BYTES;
-        long capacity = shared && local ? Math.max(capacity(bytes), localCapacity()) : capacity(bytes);
+        long capacity = largeShards ? Math.max(capacity(bytes), localCapacity()) : capacity(bytes);
         long needed = (training - 1) / (capacity * solvers) + 1;
         long shards = Math.max(needed, Math.min(shardsPerSolver, training / solvers)) * solvers;
         if (shards > OwnerData.MAX_SHARDS) {

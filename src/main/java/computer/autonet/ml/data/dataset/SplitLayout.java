@@ -4,13 +4,14 @@ package computer.autonet.ml.data.dataset;
  * What a training needs of its shards and its validation set (DATA-10).
  *
  * @param shardsPerSolver the least number, as far as there are examples
- * @param shared whether each solver should see all examples, in as few shards as possible; the two numbers then do not count
- * @param local whether the training has the defaults for one machine, which give a large table larger sets (LEARN-17)
+ * @param shared whether each solver should see all examples, in as few shards as possible
+ * @param local whether the training runs on this machine, which gives a large table larger sets (LEARN-17)
  */
 public record SplitLayout(int solvers, int shardsPerSolver, boolean shared, boolean local) {
+    /** Several solvers keep smaller shards, because each holds its own working copy of the rows. */
     SetSizes sizes(DataAnalysis data) {
         return shared
-                ? new SetSizes(data, 1, true, 1, local)
-                : new SetSizes(data, solvers, false, shardsPerSolver, local);
+                ? new SetSizes(data, 1, true, 1, local, local && solvers == 1)
+                : new SetSizes(data, solvers, false, shardsPerSolver, local, false);
     }
 }

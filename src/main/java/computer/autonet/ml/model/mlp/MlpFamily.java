@@ -13,9 +13,13 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /** The family {@code mlp}: classification and regression on tables. */
 public final class MlpFamily extends CpuFamily {
+    /** A round on more data than this may read only one of several shards, so the training needs more rounds. */
+    private static final int HALF_SHARD_BYTES = 8 << 20;
+
     @Override
     public String name() {
         return "mlp";
@@ -66,6 +70,18 @@ public final class MlpFamily extends CpuFamily {
     public Hyperparameters scaledDefaults(ModelManifest manifest, long exampleCount, int solvers) {
         return ScaledDefaults.withMomentum(
                 defaults(manifest, exampleCount, solvers), exampleCount, solvers, solvers < 16 ? 28_000 : 40_000);
+    }
+
+    /** One solver reaches the loss of three in less than half of their steps. */
+    @Override
+    public OptionalInt localSolvers() {
+        return OptionalInt.of(1);
+    }
+
+    @Override
+    public Hyperparameters localDefaults(ModelManifest manifest, long exampleCount, int solvers) {
+        int rounds = manifest.maxBytes((int) exampleCount) > HALF_SHARD_BYTES ? 12 : exampleCount < 2_000 ? 6 : 8;
+        return schedule(rounds, exampleCount, 128, 100, 10_000, 7_000);
     }
 
     @Override

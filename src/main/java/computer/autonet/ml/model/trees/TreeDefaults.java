@@ -1,5 +1,6 @@
 package computer.autonet.ml.model.trees;
 
+import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.TrainingPlan;
@@ -17,6 +18,13 @@ record TreeDefaults(ExampleSchema schema, long rows) {
     private static final int WIDE_INPUTS = 200;
     private static final int RATE_MICROS = 200_000;
     private static final int WARM_UP_STEPS = 3 * USUAL_SOLVERS * STEPS;
+    private static final int MAX_ROUNDS = 24;
+    private static final int TINY_ROWS = 500;
+    private static final int LARGE_ROWS = 100_000;
+
+    /** A lone solver's tree chooses its splits on at most about this many rows; more hardly improve them. */
+    private static final long MAX_SAMPLED_ROWS = 350_000;
+
     private static final int FULL_PENALTY_ROWS_PER_CLASS = 80;
 
     /** The largest model that a gateway serves. */
@@ -74,10 +82,49 @@ record TreeDefaults(ExampleSchema schema, long rows) {
 
     /** The rounds are a ceiling for early stopping. Where the vector is too small for them, rounds are cut before steps. */
     ModelFamily.Hyperparameters schedule(TreeEnsemble.Shape shape, int solvers) {
+        return schedule(shape, solvers, rows < TINY_ROWS ? MIN_ROUNDS : rows < 50_000 ? 16 : MAX_ROUNDS);
+    }
+
+    /**
+     * The schedule of a lone solver, which grows the trees of three at a third of their rate. A tiny table's time goes into the rounds
+     * themselves, so it gets few. A large table is as well fitted by fewer trees at a higher rate.
+     */
+    ModelFamily.Hyperparameters localSchedule(TreeEnsemble.Shape shape) {
+        ModelFamily.Hyperparameters usual = schedule(shape, USUAL_SOLVERS, MAX_ROUNDS);
+        int steps = USUAL_SOLVERS * usual.steps();
+        if (rows < TINY_ROWS) {
+            return schedule(3, Math.min(steps, 64), 100_000);
+        }
+        return rows < LARGE_ROWS
+                ? schedule(usual.rounds(), steps, 67_000)
+                : schedule(usual.rounds(), Math.min(steps, 50), 125_000);
+    }
+
+    /** The settings for {@link #localSchedule}. */
+    TreeSettings local(TreeSettings usual) {
+        if (rows < LARGE_ROWS) {
+            return usual;
+        }
+        long shardRows = Math.min(rows, EncodedExamples.MAX_COUNT);
+        return new TreeSettings(
+                usual.leaves(),
+                usual.minRows(),
+                usual.bins(),
+                10 * usual.penaltyMillis(),
+                (int) Math.min(usual.rowPercent(), 100 * MAX_SAMPLED_ROWS / shardRows),
+                usual.columnPercent(),
+                usual.randomPercent(),
+                50);
+    }
+
+    private ModelFamily.Hyperparameters schedule(TreeEnsemble.Shape shape, int solvers, int wanted) {
         int served = Math.min(Tree.MAX_VALUE, (SERVED_PARAMETERS - TreeEnsemble.HEADER_SIZE) / shape.stepSize());
-        int wanted = rows < 500 ? MIN_ROUNDS : rows < 50_000 ? 16 : 24;
         int rounds = Math.max(MIN_ROUNDS, Math.min(wanted, served / (solvers * STEPS)));
         int steps = Math.max(1, Math.min(STEPS, TreesFamily.maxCapacity(shape) / (solvers * rounds)));
-        return new ModelFamily.Hyperparameters(rounds, steps, TrainingPlan.MAX_BATCH, RATE_MICROS, steps);
+        return schedule(rounds, steps, RATE_MICROS);
+    }
+
+    private static ModelFamily.Hyperparameters schedule(int rounds, int steps, int rateMicros) {
+        return new ModelFamily.Hyperparameters(rounds, steps, TrainingPlan.MAX_BATCH, rateMicros, steps);
     }
 }

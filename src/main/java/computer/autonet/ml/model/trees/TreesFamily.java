@@ -127,10 +127,26 @@ public final class TreesFamily extends ReproducibleFamily implements BoostedFami
         return new TreeDefaults(manifest.schema(), exampleCount).schedule(shape(manifest), solvers);
     }
 
-    /** Trees that several solvers grow from the same model correct the same errors. */
+    /** Each solver would score the trees of all others, and its own trees would not correct theirs. */
     @Override
     public OptionalInt localSolvers() {
         return OptionalInt.of(1);
+    }
+
+    @Override
+    public Hyperparameters localDefaults(ModelManifest manifest, long exampleCount, int solvers) {
+        return new TreeDefaults(manifest.schema(), exampleCount).localSchedule(shape(manifest));
+    }
+
+    /** A new model with the settings that suit the {@link #localDefaults} for this many rows. */
+    public static SavedModel withLocalSettings(SavedModel model, long rows) {
+        ModelManifest manifest = model.manifest();
+        TreeSettings local = new TreeDefaults(manifest.schema(), rows)
+                .local(TreeSettings.read(new ModelSettings(manifest.settings())));
+        for (var setting : local.toMap().entrySet()) {
+            manifest = manifest.withSetting(setting.getKey(), setting.getValue());
+        }
+        return new SavedModel(manifest, model.frozen(), model.preprocessing(), model.parameters());
     }
 
     @Override

@@ -1,0 +1,73 @@
+package computer.autonet.service.train;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.api.ParsedFlags;
+import computer.autonet.cli.train.TrainRuns;
+import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.training.DispatchingTrainer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LocalDefaultsTest {
+    private final PenguinOrders orders = new PenguinOrders();
+    private final TrainWorkflow workflow = orders.workflow(
+            TrainingListener.NONE, DispatchingTrainer.withThreads(1), Path.of("unused"), Optional.empty());
+
+    @AfterEach
+    void close() {
+        orders.close();
+    }
+
+    private static Function<TrainWorkflow, TrainWorkflow.Prepared> local(String flags) {
+        JobPlanner planner = JobPlanner.local(ParsedFlags.of(flags.split(" ", -1)));
+        return reading -> reading.prepare(Path.of(TrainRuns.PENGUINS), planner, JobPlanner.Scaling.ON);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--model=auto", "--model=mlp", "--batch=32", "--search=2"})
+    void learn16OneSolverTrainsOnAllRowsWhateverTheThreads(String flags) {
+        TrainingOrder order = local(flags + " --threads=1").apply(workflow).order();
+
+        assertThat(order.jobs())
+                .allMatch(job -> job.solvers() == 1 && job.data().shards().size() == 1);
+        assertThat(local(flags + " --threads=8").apply(workflow).order().fingerprint())
+                .isEqualTo(order.fingerprint());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--solvers=1",
+                "--solvers=3",
+                "--model=trees --rounds=2",
+                "--model=trees --steps=5",
+                "--epochs=2",
+                "--learning-rate=0.01",
+                "--aggregation=median",
+                "--samples=2"
+            })
+    void learn16AnOptionOfTheScheduleGivesTheJobOfANetwork(String flags) {
+        assertThat(local(flags).apply(workflow).order().fingerprint())
+                .isEqualTo(orders.order(flags.split(" ", -1)).fingerprint());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--model=auto", "--model=mlp"})
+    void learn16ARunOfTheLastReleaseContinuesWithItsThreeSolvers(String flag) {
+        TrainingOrder started = orders.order(flag);
+
+        TrainingOrder found = workflow.currentOrPrevious(
+                        local(flag),
+                        List.of(ReaderRevision.FOURTH),
+                        order -> order.fingerprint().equals(started.fingerprint()))
+                .order();
+
+        assertThat(found.first().solvers()).isEqualTo(3);
+    }
+}
