@@ -22,11 +22,11 @@ ENCODER_METHOD(void, normalize, jint count, jint width, jlong branch, jfloatArra
     CHOSEN(normalize_block)(count, width, at(branch), gain, bias, epsilon, at(x));
 }
 
-ENCODER_METHOD(void, project, jint count, jint first_row, jint rows, jint depth, jfloatArray weights_array,
+ENCODER_METHOD(void, project, jint count, jint first_row, jint rows, jint depth, jarray weights_array, jint offset,
                jfloatArray bias_array, jlong x, jlong y, jint y_stride, jboolean activates) {
     PIN(weights);
     PIN(bias);
-    CHOSEN(project_block)(count, rows, depth, weights + (ptrdiff_t)first_row * depth, bias + first_row, at(x),
+    CHOSEN(project_block)(count, rows, depth, weights + offset + (ptrdiff_t)first_row * depth, bias + first_row, at(x),
                           (target){at(y) + (ptrdiff_t)first_row * y_stride, y_stride, activates});
 }
 

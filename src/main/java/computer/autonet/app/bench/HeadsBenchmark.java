@@ -26,10 +26,6 @@ record HeadsBenchmark(String name, List<Map.Entry<String, String>> jobs) impleme
     static final HeadsBenchmark EMBEDDINGS =
             new HeadsBenchmark("embeddings", List.of(Map.entry("short", EMBEDDER), Map.entry("long", EMBEDDER)));
 
-    HeadsBenchmark() {
-        this(HEADS.name, HEADS.jobs);
-    }
-
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
         List<String> arguments =

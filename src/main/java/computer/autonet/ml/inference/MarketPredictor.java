@@ -43,6 +43,7 @@ final class MarketPredictor implements MarketModel {
     private final float[] parameters;
     private final Optional<SentenceEncoder> encoder;
     private final boolean normalized;
+    private final int threads;
 
     private @Nullable TextTokenizer tokenizer;
     private @Nullable SentenceTokenizer sentenceTokenizer;
@@ -53,6 +54,7 @@ final class MarketPredictor implements MarketModel {
 
     private MarketPredictor(SavedModel saved, int threads, boolean normalized) {
         this.normalized = normalized;
+        this.threads = threads;
         schema = saved.manifest().schema();
         preprocessing = saved.preprocessing();
         labels = !preprocessing.containsKey(Preprocessing.FILE)
@@ -76,7 +78,7 @@ final class MarketPredictor implements MarketModel {
             Optional<PredictedPieces.Texts> reader = encoder.filter(
                             present -> preprocessing.containsKey(ModelHub.TOKENIZER))
                     .map(sentences -> new PredictedPieces.Texts(
-                            sentences, () -> sentenceTokenizer(sentences.maxTokens()), normalized));
+                            sentences, () -> sentenceTokenizer(sentences.maxTokens()), normalized, threads));
             return new PredictedPieces(schema, model, parameters, reader).answer(json, maxUnits, cancelled);
         }
         String raw = schema.input() instanceof ExampleSchema.Pixels

@@ -6,14 +6,18 @@ import computer.autonet.base.Bytes;
 import computer.autonet.ml.data.text.SentenceTokenizer;
 import computer.autonet.ml.model.FrozenEncoder;
 import computer.autonet.ml.model.bert.SentenceEncoder;
+import computer.autonet.ml.tensor.ParallelLoop;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.TrainableModel;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Answers pieces for a model of a family that does not generate (FUNC-03).
@@ -22,8 +26,32 @@ import java.util.function.Supplier;
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 record PredictedPieces(ExampleSchema schema, TrainableModel model, float[] parameters, Optional<Texts> texts) {
+    /** Scalar operations for each character. */
+    private static final long TOKENIZING_COST = 500;
+
     /** {@code normalized} says whether the embeddings are scaled to length 1. */
-    record Texts(SentenceEncoder encoder, Supplier<SentenceTokenizer> tokenizer, boolean normalized) {}
+    record Texts(SentenceEncoder encoder, Supplier<SentenceTokenizer> tokenizer, boolean normalized, int threads) {
+        /** Empty for a text that the encoder cannot read, or whose embedding is not finite. */
+        List<Optional<PieceRows.Embedding>> embed(List<String> texts, Runnable checkTime) {
+            SentenceTokenizer reader = tokenizer.get();
+            int[][] ids = new int[texts.size()][];
+            long cost =
+                    TOKENIZING_COST * texts.stream().mapToLong(String::length).sum();
+            new ParallelLoop(threads).runEach(ids.length, cost, i -> ids[i] = reader.encode(texts.get(i)));
+            Iterator<float[]> vectors = encoder.embed(
+                            Stream.of(ids).filter(encoder::reads).toList(), normalized, checkTime)
+                    .iterator();
+            List<Optional<PieceRows.Embedding>> embeddings = new ArrayList<>();
+            for (int[] own : ids) {
+                embeddings.add(
+                        encoder.reads(own)
+                                ? RowBatch.finite(vectors.next())
+                                        .map(vector -> new PieceRows.Embedding(own.length, vector))
+                                : Optional.empty());
+            }
+            return embeddings;
+        }
+    }
 
     MarketModel.Output answer(Bytes request, int maxUnits, BooleanSupplier cancelled) {
         return RowBatch.answer(request, maxUnits, cancelled, (batch, checkTime) -> {
@@ -34,12 +62,10 @@ record PredictedPieces(ExampleSchema schema, TrainableModel model, float[] param
     }
 
     private static void fillTexts(RowBatch batch, Texts texts, Runnable checkTime) {
-        SentenceEncoder encoder = texts.encoder;
         batch.fill(
-                row -> text(row).map(text -> texts.tokenizer.get().encode(text)).filter(encoder::reads),
-                (List<int[]> sequences) -> encoder.embed(sequences, texts.normalized, checkTime),
-                (ids, output) ->
-                        RowBatch.finite(output).map(vector -> new PieceRows.Embedding(ids.length, vector).toBytes()));
+                PredictedPieces::text,
+                (List<String> valid) -> texts.embed(valid, checkTime),
+                (text, embedding) -> embedding.map(PieceRows.Embedding::toBytes));
     }
 
     private static Optional<String> text(Bytes row) {

@@ -1,21 +1,24 @@
 package computer.autonet.ml.model;
 
+import computer.autonet.base.Tables;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.ml.weights.StoredTensor;
 import computer.autonet.port.training.BlobRef;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -28,9 +31,9 @@ public final class FrozenWeights {
     public static final int VALUES_PER_BLOB = 8_000_000;
 
     private final Map<String, int[]> shapes = new LinkedHashMap<>();
-    private final Map<String, FloatMatrix> loaded = new HashMap<>();
+    private final Map<String, FloatMatrix> loaded = new ConcurrentHashMap<>();
     private final Set<String> undecoded = new HashSet<>();
-    private final Map<String, StoredTensor> stored = new HashMap<>();
+    private final Map<String, StoredTensor> stored = new ConcurrentHashMap<>();
     private final Map<String, BlobRef> references;
     private Map<String, byte[]> unread;
     private Runnable ownReader = () -> {};
@@ -79,7 +82,7 @@ public final class FrozenWeights {
         shapes.putAll(tensors);
     }
 
-    /** Like {@link #declare}, for tensors that stay in their blobs. */
+    /** Like {@link #declare}, for tensors that stay in their blobs unless {@link #get} asks for them. */
     public void declareStored(Map<String, int[]> tensors) {
         declare(tensors);
         undecoded.addAll(tensors.keySet());
@@ -96,13 +99,10 @@ public final class FrozenWeights {
                 if (shape == null || !found.add(name)) {
                     throw ModelSettings.invalid("frozen weights have a surplus tensor " + Safetensors.quote(name));
                 }
-                if (undecoded.contains(name)) {
-                    stored.put(name, file.stored(name, shape));
-                    continue;
+                stored.put(name, file.stored(name, shape));
+                if (!undecoded.contains(name)) {
+                    loaded.put(name, decode(name));
                 }
-                float[] values = file.tensor(name, shape).values();
-                int columns = shape[shape.length - 1];
-                loaded.put(name, new FloatMatrix(values.length / columns, columns, values));
             }
         });
         for (String name : shapes.keySet()) {
@@ -112,14 +112,22 @@ public final class FrozenWeights {
         }
     }
 
-    /** A declared tensor, with its last dimension as columns. Available after {@link #load}. */
-    public FloatMatrix get(String name) {
-        return Objects.requireNonNull(loaded.get(name), name);
+    /** Releases the tensor's blob, unless other tensors stay in it. */
+    private FloatMatrix decode(String name) {
+        float[] values = Objects.requireNonNull(stored.remove(name), name).values();
+        int[] shape = Tables.at(shapes, name);
+        int columns = shape[shape.length - 1];
+        return new FloatMatrix(values.length / columns, columns, values);
     }
 
-    /** Hands over a loaded tensor, which {@link #get} then lacks. */
+    /** A declared tensor, with its last dimension as columns. Available after {@link #load}. Thread-safe. */
+    public FloatMatrix get(String name) {
+        return loaded.computeIfAbsent(name, this::decode);
+    }
+
+    /** Hands over a tensor of {@link #declareStored} that {@link #get} has not read, and then lacks. Thread-safe. */
     public FloatMatrix remove(String name) {
-        return Objects.requireNonNull(loaded.remove(name), name);
+        return decode(name);
     }
 
     /** A tensor of {@link #declareStored}. Available after {@link #load}. */
@@ -127,8 +135,20 @@ public final class FrozenWeights {
         return Objects.requireNonNull(stored.get(name), name);
     }
 
+    /** Empty once {@link #get} has decoded the tensor. */
+    public Optional<StoredTensor> findStored(String name) {
+        return Optional.ofNullable(stored.get(name));
+    }
+
     /** Encodes tensors as blobs by name, asking {@code source} for one tensor at a time. */
     public static Map<String, byte[]> encode(Map<String, int[]> shapes, BiFunction<String, int[], float[]> source) {
+        return encodeInParts(
+                shapes,
+                (name, shape, target) -> target.put(new NamedTensor(name, shape, source.apply(name, shape)).values()));
+    }
+
+    /** The same for a source that writes each tensor into its blob. */
+    public static Map<String, byte[]> encodeInParts(Map<String, int[]> shapes, Safetensors.Source source) {
         Map<String, byte[]> blobs = new TreeMap<>();
         Map<String, int[]> pending = new LinkedHashMap<>();
         shapes.forEach((name, shape) -> {
@@ -143,8 +163,7 @@ public final class FrozenWeights {
         return blobs;
     }
 
-    private static void flush(
-            Map<String, int[]> pending, BiFunction<String, int[], float[]> source, Map<String, byte[]> blobs) {
+    private static void flush(Map<String, int[]> pending, Safetensors.Source source, Map<String, byte[]> blobs) {
         blobs.put(
                 String.format(Locale.ROOT, "base-%03d.safetensors", blobs.size() + 1),
                 Safetensors.writeFrom(pending, source));

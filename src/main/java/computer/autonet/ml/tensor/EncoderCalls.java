@@ -17,13 +17,14 @@ final class EncoderCalls {
     /** Replaces the block {@code x} by the layer normalization of its sum with {@code branch}, which may be 0 for none. */
     static native void normalize(int count, int width, long branch, float[] gain, float[] bias, float epsilon, long x);
 
-    /** Computes some outputs of a linear layer. {@code y} is the line of output 0. */
+    /** Computes some outputs of a linear layer. {@code y} is the line of output 0, and the weights start {@code offset} floats into their array. */
     static native void project(
             int count,
             int firstRow,
             int rows,
             int depth,
-            float[] weights,
+            Object weights,
+            int offset,
             float[] bias,
             long x,
             long y,

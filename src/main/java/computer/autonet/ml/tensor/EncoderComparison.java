@@ -3,6 +3,9 @@ package computer.autonet.ml.tensor;
 import computer.autonet.ml.tensor.EncoderStack.Layer;
 import computer.autonet.ml.tensor.EncoderStack.Norm;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,6 +34,7 @@ final class EncoderComparison {
     private final Trial trial;
     private final SplittableRandom random;
     private final int width;
+    private final Map<EncoderLinear, FloatMatrix> weights = new HashMap<>();
     private final EncoderStack stack;
     final FloatMatrix embeddings;
 
@@ -71,7 +75,19 @@ final class EncoderComparison {
     private EncoderLinear linear(int outputs, int inputs) {
         FloatMatrix weight = uniform(outputs, inputs, 3 / Math.sqrt(inputs));
         float[] bias = uniform(1, outputs, 1).values();
-        return trial.rounded ? new RoundedLinear(weight, bias) : EncoderLinear.exact(weight, bias);
+        EncoderLinear layer = trial.rounded ? new RoundedLinear(weight, bias) : EncoderLinear.exact(weight, bias);
+        weights.put(layer, weight);
+        return layer;
+    }
+
+    private CpuTensor apply(CpuOps ops, EncoderLinear layer, CpuTensor x) {
+        return layer instanceof RoundedLinear rounded
+                ? rounded.apply(ops, x)
+                : ops.linear(x, ops.frozen(Objects.requireNonNull(weights.get(layer))), row(ops, layer.bias));
+    }
+
+    private static CpuTensor row(CpuOps ops, float[] values) {
+        return ops.constant(new FloatMatrix(1, values.length, values));
     }
 
     private Norm norm() {
@@ -88,24 +104,20 @@ final class EncoderComparison {
         CpuTensor x = normalize(ops, stack.embeddingNorm(), ops.constant(embeddings));
         for (Layer layer : stack.layers()) {
             CpuTensor mixed = ops.attention(
-                    layer.query().apply(ops, x),
-                    layer.key().apply(ops, x),
-                    layer.value().apply(ops, x),
+                    apply(ops, layer.query(), x),
+                    apply(ops, layer.key(), x),
+                    apply(ops, layer.value(), x),
                     trial.heads,
                     trial.lengths,
                     stack.attentionBias());
-            x = normalize(ops, layer.attentionNorm(), ops.add(layer.output().apply(ops, mixed), x, 1));
-            CpuTensor hidden = ops.gelu(layer.up().apply(ops, x));
-            x = normalize(ops, layer.outputNorm(), ops.add(layer.down().apply(ops, hidden), x, 1));
+            x = normalize(ops, layer.attentionNorm(), ops.add(apply(ops, layer.output(), mixed), x, 1));
+            CpuTensor hidden = ops.gelu(apply(ops, layer.up(), x));
+            x = normalize(ops, layer.outputNorm(), ops.add(apply(ops, layer.down(), hidden), x, 1));
         }
         return x.values();
     }
 
     private CpuTensor normalize(CpuOps ops, Norm norm, CpuTensor x) {
-        return ops.layerNorm(
-                x,
-                ops.constant(new FloatMatrix(1, width, norm.gain())),
-                ops.constant(new FloatMatrix(1, width, norm.bias())),
-                stack.epsilon());
+        return ops.layerNorm(x, row(ops, norm.gain()), row(ops, norm.bias()), stack.epsilon());
     }
 }

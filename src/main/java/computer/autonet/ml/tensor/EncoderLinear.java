@@ -1,5 +1,8 @@
 package computer.autonet.ml.tensor;
 
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
 /** A frozen linear layer of an {@link EncoderStack}, in float32 or {@linkplain RoundedLinear at 8 bits}. Thread-safe. */
 public abstract sealed class EncoderLinear permits EncoderLinear.Exact, RoundedLinear {
     /** Threads get whole tiles of the native kernels. */
@@ -19,22 +22,29 @@ public abstract sealed class EncoderLinear permits EncoderLinear.Exact, RoundedL
         }
     }
 
-    EncoderLinear(FloatMatrix weight, float[] bias) {
-        if (bias.length != weight.rows()) {
-            throw new IllegalArgumentException(bias.length + " biases for " + weight.rows() + " outputs");
+    EncoderLinear(int outputs, int inputs, float[] bias) {
+        if (bias.length != outputs) {
+            throw new IllegalArgumentException(bias.length + " biases for " + outputs + " outputs");
         }
-        this.outputs = weight.rows();
-        this.inputs = weight.columns();
+        this.outputs = outputs;
+        this.inputs = inputs;
         this.bias = bias;
     }
 
     /** It shares the arrays. The weight is [outputs, inputs]. */
     public static EncoderLinear exact(FloatMatrix weight, float[] bias) {
-        return new Exact(weight, bias);
+        return new Exact(weight.values(), 0, weight.columns(), weight.rows(), bias);
     }
 
-    /** The layer as an operator of a pass without gradients. */
-    public abstract <T> T apply(Ops<T> ops, T x);
+    /** The same for little-endian float32 weights, which it uses where they lie. Empty unless they are aligned in an array. */
+    public static Optional<EncoderLinear> inPlace(ByteBuffer weight, float[] bias) {
+        if (!weight.hasArray() || (weight.arrayOffset() + weight.position()) % Float.BYTES != 0) {
+            return Optional.empty();
+        }
+        int first = (weight.arrayOffset() + weight.position()) / Float.BYTES;
+        return Optional.of(
+                new Exact(weight.array(), first, weight.remaining() / Float.BYTES / bias.length, bias.length, bias));
+    }
 
     /** The address of a block in the form that {@link #project} reads. {@code scratch} has room for its rounded form. */
     abstract long prepare(int count, long block, long scratch);
@@ -52,16 +62,16 @@ public abstract sealed class EncoderLinear permits EncoderLinear.Exact, RoundedL
     }
 
     static final class Exact extends EncoderLinear {
-        private final FloatMatrix weight;
+        /** An array of floats or bytes. */
+        private final Object weights;
 
-        private Exact(FloatMatrix weight, float[] bias) {
-            super(weight, bias);
-            this.weight = weight;
-        }
+        /** Where the weights start in it, counted in floats. */
+        private final int offset;
 
-        @Override
-        public <T> T apply(Ops<T> ops, T x) {
-            return ops.linear(x, ops.frozen(weight), ops.frozen(new FloatMatrix(1, outputs, bias)));
+        private Exact(Object weights, int offset, int inputs, int outputs, float[] bias) {
+            super(outputs, inputs, bias);
+            this.weights = weights;
+            this.offset = offset;
         }
 
         @Override
@@ -72,7 +82,7 @@ public abstract sealed class EncoderLinear permits EncoderLinear.Exact, RoundedL
         @Override
         void projectRows(int count, int first, int rows, long prepared, Target y) {
             EncoderCalls.project(
-                    count, first, rows, inputs, weight.values(), bias, prepared, y.address, y.stride, y.gelu);
+                    count, first, rows, inputs, weights, offset, bias, prepared, y.address, y.stride, y.gelu);
         }
     }
 }

@@ -28,7 +28,7 @@ public final class RoundedLinear extends EncoderLinear {
 
     /** Rounds a finite weight of shape [outputs, inputs]. */
     public RoundedLinear(FloatMatrix weight, float[] bias) {
-        super(weight, bias);
+        super(weight.rows(), weight.columns(), bias);
         groups = Gemm.ceilDiv(inputs, GROUP);
         words = new int[outputs * groups * GROUP_WORDS];
         for (int row = 0; row < outputs; row++) {
@@ -71,8 +71,7 @@ public final class RoundedLinear extends EncoderLinear {
         words[to + SUM] = Float.floatToRawIntBits(sum);
     }
 
-    /** The pass must be one of {@link CpuOps}. */
-    @Override
+    /** The layer as an operator of a pass, which must be one of {@link CpuOps}. */
     public <T> T apply(Ops<T> ops, T x) {
         float[] values = ops.values(x);
         var rows = new FloatMatrix(values.length / inputs, inputs, values);

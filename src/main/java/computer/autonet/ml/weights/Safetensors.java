@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 
 /**
  * Reads and writes the <a href="https://github.com/huggingface/safetensors#format">safetensors format</a>: the length
@@ -40,6 +39,12 @@ public final class Safetensors {
 
     /** A tensor to write in its own encoding. */
     public record Item(String name, int[] shape, StoredTensor values) {}
+
+    /** Gives the values of tensors that are being written. */
+    public interface Source {
+        /** Appends exactly the tensor's values. */
+        void write(String name, int[] shape, FloatBuffer target);
+    }
 
     /** Ranges of a file, which may be larger than one buffer. */
     private interface Ranges {
@@ -253,13 +258,19 @@ public final class Safetensors {
     }
 
     /** The bytes of {@link #write} without metadata. It asks {@code source} for one tensor at a time, and keeps none. */
-    public static byte[] writeFrom(Map<String, int[]> shapes, BiFunction<String, int[], float[]> source) {
+    public static byte[] writeFrom(Map<String, int[]> shapes, Source source) {
         byte[] header = header(shapes, JSON.missingNode());
         long size = shapes.values().stream().mapToLong(Safetensors::floatBytes).sum();
         ByteBuffer file =
                 ByteBuffer.allocate(Math.toIntExact(header.length + size)).put(header);
         FloatBuffer values = file.order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer();
-        shapes.forEach((name, shape) -> values.put(new NamedTensor(name, shape, source.apply(name, shape)).values()));
+        shapes.forEach((name, shape) -> {
+            values.limit(values.position() + (int) (floatBytes(shape) / Float.BYTES));
+            source.write(name, shape, values);
+            if (values.hasRemaining()) {
+                throw new IllegalArgumentException("too few values for tensor " + name);
+            }
+        });
         return file.array();
     }
 

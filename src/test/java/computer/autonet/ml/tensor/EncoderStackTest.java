@@ -57,7 +57,9 @@ class EncoderStackTest {
         Arrays.fill(weight.values(), 0, RoundedLinear.GROUP, 0);
         FloatMatrix x = FloatMatrix.uniform(1, 384, 1, random);
         x.values()[5] = 1e6f;
-        float exact = apply(EncoderLinear.exact(weight, new float[1]), CpuOps.scalar(), x)[0];
+        CpuOps scalar = CpuOps.scalar();
+        float exact =
+                scalar.linear(scalar.constant(x), scalar.frozen(weight), null).values()[0];
         assertThat(apply(new RoundedLinear(weight, new float[1]), new CpuOps(1), x)[0])
                 .isCloseTo(exact, within(0.02f));
     }
@@ -97,7 +99,7 @@ class EncoderStackTest {
         assertThatIllegalArgumentException().isThrownBy(() -> new EncoderStack(norm, List.of(layer), 2, 1, null));
     }
 
-    private static float[] apply(EncoderLinear layer, CpuOps ops, FloatMatrix x) {
+    private static float[] apply(RoundedLinear layer, CpuOps ops, FloatMatrix x) {
         return layer.apply(ops, ops.constant(x)).values();
     }
 }

@@ -35,7 +35,11 @@ final class RandomTrials {
 
     /** Prints the chosen kernels, and their differences in the given number of trials. */
     public static void main(String[] arguments) {
-        System.out.print(CpuFeatures.kernelDescription() + " "
-                + differences(CpuFeatures.kernels(), Integer.parseInt(arguments[0]), 3_000));
+        int trials = Integer.parseInt(arguments[0]);
+        List<String> differences = differences(CpuFeatures.kernels(), trials, 3_000);
+        if (CpuFeatures.kernels() instanceof NativeKernels) {
+            differences.addAll(EncoderTrials.differences(trials / 10));
+        }
+        System.out.print(CpuFeatures.kernelDescription() + " " + differences);
     }
 }

@@ -44,8 +44,7 @@ public final class Backbones {
         if (hasPooledDecoder(folder)) {
             return DecoderBackbone.open(folder);
         }
-        var source = new PretrainedEncoder(folder);
-        return source.shape().withWeights(source::read);
+        return new PretrainedEncoder(folder).checkpoint();
     }
 
     static TextBackbone read(ModelSettings settings, long storedBytes) {

@@ -174,7 +174,8 @@ public record EncoderShape(
 
     @Override
     public Layers declare(FrozenWeights frozen, int loraRank) {
-        frozen.declare(tensors());
+        // Word embeddings are read in place, and so are matrices on the native kernels.
+        frozen.declareStored(tensors());
         var weights = new EncoderWeights(this, frozen, loraRank);
         return modernBert.isPresent() ? new ModernBertEncoder(weights, modernBert.get()) : new BertEncoder(weights);
     }

@@ -1,5 +1,6 @@
 package computer.autonet.ml.model.bert;
 
+import computer.autonet.base.Tables;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.ParameterLayout;
 import computer.autonet.ml.model.TextBackbone;
@@ -7,7 +8,8 @@ import computer.autonet.ml.tensor.EncoderLinear;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.RoundedLinear;
-import java.util.HashMap;
+import computer.autonet.ml.weights.StoredTensor;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,7 +21,7 @@ import java.util.function.Function;
  * @param loraRank 0 for none
  * @param rounded the linear modules by name, once they have left {@code frozen} through {@link #round}
  */
-record EncoderWeights(EncoderShape shape, FrozenWeights frozen, int loraRank, Map<String, EncoderLinear> rounded) {
+record EncoderWeights(EncoderShape shape, FrozenWeights frozen, int loraRank, Map<String, RoundedLinear> rounded) {
     static final String QUERY = "attention.self.query";
     static final String KEY = "attention.self.key";
     static final String VALUE = "attention.self.value";
@@ -43,24 +45,27 @@ record EncoderWeights(EncoderShape shape, FrozenWeights frozen, int loraRank, Ma
 
     /** Rounds the matrices of all layers to 8 bits. Embeddings, norms, biases and adapters stay as they are. */
     void round() {
-        Map<String, FloatMatrix> matrices = new HashMap<>();
-        shape.tensors().forEach((name, dimensions) -> {
-            if (name.startsWith(EncoderShape.LAYERS) && dimensions.length == 2) {
-                matrices.put(name.substring(0, name.lastIndexOf('.')), frozen.remove(name));
-            }
-        });
-        matrices.entrySet().parallelStream().forEach(module -> {
-            FloatMatrix weight = module.getValue();
-            float[] bias =
-                    shape.modernBert().isPresent() ? new float[weight.rows()] : values(module.getKey() + ".bias");
-            rounded.put(module.getKey(), new RoundedLinear(weight, bias));
+        List<String> modules = shape.tensors().entrySet().stream()
+                .filter(tensor -> tensor.getKey().startsWith(EncoderShape.LAYERS) && tensor.getValue().length == 2)
+                .map(tensor -> tensor.getKey().substring(0, tensor.getKey().lastIndexOf('.')))
+                .toList();
+        modules.parallelStream().forEach(module -> {
+            FloatMatrix weight = frozen.remove(module + ".weight");
+            float[] bias = shape.modernBert().isPresent() ? new float[weight.rows()] : values(module + ".bias");
+            rounded.put(module, new RoundedLinear(weight, bias));
         });
     }
 
-    /** A linear module with a bias. */
+    /** A linear module with a bias. Its exact weights stay in their blob if they can be used there. */
     EncoderLinear module(String name) {
-        EncoderLinear module = rounded.get(name);
-        return module != null ? module : EncoderLinear.exact(frozen.get(name + ".weight"), values(name + ".bias"));
+        if (!rounded.isEmpty()) {
+            return Tables.at(rounded, name);
+        }
+        float[] bias = values(name + ".bias");
+        return frozen.findStored(name + ".weight")
+                .filter(weight -> weight.encoding() == StoredTensor.Encoding.F32)
+                .flatMap(weight -> EncoderLinear.inPlace(weight.bytes(), bias))
+                .orElseGet(() -> EncoderLinear.exact(frozen.get(name + ".weight"), bias));
     }
 
     float[] values(String name) {
@@ -80,9 +85,11 @@ record EncoderWeights(EncoderShape shape, FrozenWeights frozen, int loraRank, Ma
     FloatMatrix words(int[] ids) {
         int width = shape.width();
         FloatMatrix rows = FloatMatrix.zeros(ids.length, width);
+        StoredTensor[] parts = new StoredTensor[(shape.vocabulary() - 1) / shape.wordsPerPart() + 1];
+        Arrays.setAll(parts, part -> frozen.stored(EncoderShape.WORDS + "." + part));
         for (int i = 0; i < ids.length; i++) {
-            FloatMatrix part = frozen.get(EncoderShape.WORDS + "." + ids[i] / shape.wordsPerPart());
-            System.arraycopy(part.values(), ids[i] % shape.wordsPerPart() * width, rows.values(), i * width, width);
+            parts[ids[i] / shape.wordsPerPart()].decode(
+                    ids[i] % shape.wordsPerPart() * width, width, rows.values(), i * width);
         }
         return rows;
     }
@@ -98,7 +105,7 @@ record EncoderWeights(EncoderShape shape, FrozenWeights frozen, int loraRank, Ma
 
     <T> T linear(Ops<T> ops, String name, T x) {
         if (!rounded.isEmpty()) {
-            return module(name).apply(ops, x);
+            return Tables.at(rounded, name).apply(ops, x);
         }
         return ops.linear(
                 x, tensor(ops, name + ".weight"), shape.modernBert().isPresent() ? null : tensor(ops, name + ".bias"));

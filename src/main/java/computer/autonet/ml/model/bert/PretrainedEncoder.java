@@ -3,12 +3,17 @@ package computer.autonet.ml.model.bert;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.DeclaredHead;
+import computer.autonet.ml.model.FrozenBlobs;
+import computer.autonet.ml.model.FrozenWeights;
+import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingException.Reason;
 import java.io.IOException;
+import java.nio.FloatBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -47,6 +52,9 @@ final class PretrainedEncoder {
     private static final Map<String, List<Map.Entry<String, String>>> RENAMED =
             Map.of("distilbert", DISTILBERT_NAMES, "mpnet", MPNET_NAMES, ModernBertConfig.TYPE, MODERN_BERT_NAMES);
 
+    /** Keeps the copies of word embeddings small. */
+    private static final int WORDS_PER_READ = 256;
+
     private final JsonNode json;
     private final BertConfig config;
     private final Safetensors file;
@@ -77,11 +85,25 @@ final class PretrainedEncoder {
         return config.shape();
     }
 
-    float[] read(String name, int[] shape) {
-        if (name.startsWith(EncoderShape.WORDS)) {
-            int part = Integer.parseInt(name.substring(EncoderShape.WORDS.length() + 1));
-            return rows(EncoderShape.WORDS, shape().vocabulary(), part * shape().wordsPerPart(), shape[0]);
+    /** The encoder, whose weights are read on request. */
+    TextBackbone.Checkpoint checkpoint() {
+        return new TextBackbone.Checkpoint(
+                shape(), () -> FrozenBlobs.of(FrozenWeights.encodeInParts(shape().tensors(), this::write)));
+    }
+
+    private void write(String name, int[] shape, FloatBuffer target) {
+        if (!name.startsWith(EncoderShape.WORDS)) {
+            target.put(read(name, shape));
+            return;
         }
+        int first = Integer.parseInt(name.substring(EncoderShape.WORDS.length() + 1)) * shape().wordsPerPart();
+        for (int row = 0; row < shape[0]; row += WORDS_PER_READ) {
+            target.put(rows(
+                    EncoderShape.WORDS, shape().vocabulary(), first + row, Math.min(WORDS_PER_READ, shape[0] - row)));
+        }
+    }
+
+    private float[] read(String name, int[] shape) {
         if (shape().modernBert().isPresent()) {
             for (var fused : FUSED.entrySet()) {
                 List<String> modules = fused.getValue();
@@ -102,7 +124,10 @@ final class PretrainedEncoder {
                 rows(name, config.firstPosition() + shape[0], config.firstPosition(), shape[0]);
             case EncoderShape.TOKEN_TYPE ->
                 config.tokenTypes() == 0 ? new float[shape[1]] : rows(name, config.tokenTypes(), 0, 1);
-            default -> file.tensor(storedName(name), shape).values();
+            // A range is read, not mapped, and so does not stay resident.
+            default ->
+                file.stored(storedName(name), shape, 0, Arrays.stream(shape).reduce(1, Math::multiplyExact))
+                        .values();
         };
     }
 

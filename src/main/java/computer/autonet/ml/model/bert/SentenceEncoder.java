@@ -8,7 +8,6 @@ import computer.autonet.ml.tensor.Ops;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
-import computer.autonet.support.Cores;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -73,10 +72,6 @@ public final class SentenceEncoder {
                 ? Optional.of(
                         new SentenceEncoder(bert.encoder(), bert.layout().bind(slot -> slot.read(parameters)), threads))
                 : Optional.empty();
-    }
-
-    public static Optional<SentenceEncoder> of(TrainableModel model, float[] parameters) {
-        return of(model, parameters, Cores.DEFAULT_THREADS);
     }
 
     public int width() {

@@ -93,8 +93,7 @@ public final class TextHeadCheckpoint {
     public ModelFamily.Design design(int tokenizerLimit) {
         EncoderShape shape = source.shape();
         int length = Math.min(tokenizerLimit, Backbones.maxTokens(shape));
-        FrozenBlobs frozen =
-                DeclaredHead.withHead(shape.withWeights(source::read).weights().get(), tensors);
+        FrozenBlobs frozen = DeclaredHead.withHead(source.checkpoint().weights().get(), tensors);
         ModelManifest manifest = DeclaredHead.manifest(
                 "bert",
                 new ExampleSchema(new ExampleSchema.Tokens(shape.vocabulary(), length), target),

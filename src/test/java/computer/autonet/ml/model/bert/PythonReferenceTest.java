@@ -56,8 +56,7 @@ class PythonReferenceTest {
         assertThat(references).hasSize(models);
         for (Reference reference : references) {
             var pretrained = new PretrainedEncoder(Path.of(reference.folder));
-            var frozen =
-                    new FrozenWeights(FrozenWeights.encode(pretrained.shape().tensors(), pretrained::read));
+            var frozen = new FrozenWeights(pretrained.checkpoint().weights().get());
             var encoder = new PooledEncoder(pretrained.shape(), frozen, 0, Pooling.MEAN);
             frozen.load();
             var ops = new CpuOps(1);
