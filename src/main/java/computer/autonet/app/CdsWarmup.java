@@ -10,6 +10,7 @@ import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.codec.UnfitKindException;
 import computer.autonet.port.file.PrivateFolder;
+import computer.autonet.service.train.Preloader;
 import computer.autonet.terminal.ProfileStore;
 import computer.autonet.v1.GetCertifiedStateRequest;
 import computer.autonet.v1.GetNonceResponse;
@@ -44,6 +45,9 @@ final class CdsWarmup {
     /** The exit status of a program that cannot start. */
     private static final int UNFIT = 2;
 
+    /** Enough for the checks of a split to run. */
+    private static final int TABLE_ROWS = 300;
+
     private static final String SERVICE = "autonet.v1.GatewayService";
     private static final String PROFILES = "autonet.profiles";
 
@@ -56,12 +60,15 @@ final class CdsWarmup {
             System.err.println(UnfitKindException.behind(e).orElseThrow(() -> e).getMessage());
             System.exit(UNFIT);
         }
+        LauncherContract.setUpOutput();
+        Main.start("--version");
         CommandLine all = Main.line();
         all.getUsageMessage();
         all.getSubcommands().values().forEach(CommandLine::getUsageMessage);
         try (PrivateFolder folder = PrivateFolder.temporary()) {
             runCommands(folder.path());
             if (List.of(arguments).contains("--train")) {
+                Preloader.start();
                 train(folder.path(), "mlp");
                 train(folder.path(), "auto");
             }
@@ -107,10 +114,14 @@ final class CdsWarmup {
     static int train(Path folder, String model) throws IOException {
         Path table = Files.writeString(
                 folder.resolve("table.csv"),
-                IntStream.range(0, 60)
-                        .mapToObj(
-                                row -> (row == 0 ? "NA" : row * 7 % 41 + ".5") + ",g" + row % 4 + ",c" + row % 3 + "\n")
-                        .collect(Collectors.joining("", "size,group,class\n", "")));
+                IntStream.range(0, TABLE_ROWS)
+                        .mapToObj(row -> String.join(
+                                ",",
+                                row == 0 ? "NA" : row * 7 % 41 + ".5",
+                                "g" + row % 4,
+                                String.valueOf(2020 + row % 5),
+                                "c" + row % 3))
+                        .collect(Collectors.joining("\n", "size,group,year,class\n", "\n")));
         return Main.run(
                 "train",
                 table.toString(),
@@ -118,6 +129,7 @@ final class CdsWarmup {
                 "--model=" + model,
                 "--rounds=2",
                 "--steps=4",
+                "--solvers=" + (model.equals("mlp") ? 3 : 1),
                 "--out=" + folder.resolve(model),
                 "--data-dir=" + folder.resolve(model + "-run"));
     }

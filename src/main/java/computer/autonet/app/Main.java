@@ -47,6 +47,8 @@ import computer.autonet.cli.train.TrainCommand;
 import computer.autonet.codec.UnfitKindException;
 import computer.autonet.port.file.NativeLoadFailure;
 import computer.autonet.port.file.OptionalLibrary;
+import computer.autonet.service.train.Preloader;
+import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.net.ProxyWarnings;
 import computer.autonet.terminal.CliContext;
 import java.io.PrintWriter;
@@ -55,6 +57,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -97,17 +100,31 @@ public final class Main implements Runnable {
         try {
             LauncherContract.endWithLauncher();
             LauncherContract.endWithSupervisor();
-            NameCache.shorten();
             ProxyWarnings.sendTo(line -> System.err.println(line));
-            status = arguments.length > 1 && arguments[0].equals(PipeServer.FLAG)
-                    ? PipeServer.serve(arguments[1], Main::report)
-                    : run(arguments);
+            status = start(arguments);
         } catch (Error e) {
             status = report(e, new PrintWriter(System.err, true, output));
         } finally {
             // Whatever happened: the threads of a node would keep the program alive without it.
             System.exit(status);
         }
+    }
+
+    /** Runs a JVM's first command. Other threads prepare it while this one reads its annotations. */
+    static int start(String... arguments) {
+        // The first change of a security property opens every jar.
+        var nameCache =
+                CompletableFuture.runAsync(NameCache::shorten, work -> DaemonThreads.start("autonet-start", work));
+        if (arguments.length > 1 && arguments[0].equals(PipeServer.FLAG)) {
+            nameCache.join();
+            return PipeServer.serve(arguments[1], Main::report);
+        }
+        if (arguments.length > 1 && arguments[0].equals("train")) {
+            Preloader.start();
+        }
+        CommandLine line = lineFor(arguments);
+        nameCache.join();
+        return ClientCommands.execute(line, arguments);
     }
 
     /** Prints an error of the JVM, and returns the exit status. */
@@ -138,10 +155,13 @@ public final class Main implements Runnable {
     }
 
     public static int run(String... arguments) {
+        return ClientCommands.execute(lineFor(arguments), arguments);
+    }
+
+    private static CommandLine lineFor(String[] arguments) {
         boolean asksWhich = arguments.length == 0 || arguments.length == 1 && HELP.contains(arguments[0]);
         String next = arguments.length > 1 ? arguments[1] : "";
-        return ClientCommands.execute(
-                asksWhich ? overview() : line(StandardContext.create(), arguments[0], next), arguments);
+        return asksWhich ? overview() : line(StandardContext.create(), arguments[0], next);
     }
 
     /** All commands with their descriptions, and without their options and what stands below them. */

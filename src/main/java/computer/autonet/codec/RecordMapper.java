@@ -4,10 +4,12 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import com.google.protobuf.UnknownFieldSet;
 import computer.autonet.base.Bytes;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,10 +17,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordMapper<T> {
     private static final Map<Class<?>, RecordMapper<?>> BUILT = new HashMap<>();
+    private static final Pattern WORD_BOUNDARY = Pattern.compile("([a-z0-9])([A-Z])");
 
     private final Class<T> type;
     private final boolean sealed;
@@ -37,10 +42,9 @@ final class RecordMapper<T> {
     private final Map<Class<?>, Variant> byClass = new HashMap<>();
     private final Map<Integer, Variant> byNumber = new HashMap<>();
     private final SortedMap<String, Variant> byName = new TreeMap<>();
-    private MethodHandle constructor = MethodHandles.constant(Object.class, "unset");
 
-    /** Made at the first reading: each makes the JVM generate classes, and a short command reads few kinds of records. */
-    private volatile @Nullable MethodHandle spreader;
+    /** Null for a sealed interface. A method handle would make the JVM generate classes for each kind of record that is read. */
+    private @Nullable Constructor<T> constructor;
 
     /** One component of a record. */
     private record Column(String name, MethodHandle accessor, FieldDescriptor field, FieldMapper mapper) {}
@@ -128,23 +132,21 @@ final class RecordMapper<T> {
                         field,
                         FieldMapper.of(components[i].getGenericType(), field)));
             }
-            constructor = lookup.unreflectConstructor(type.getDeclaredConstructor(types));
+            constructor = type.getDeclaredConstructor(types);
+            constructor.setAccessible(true);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(type + " cannot be read", e);
         }
         requireNoMore(descriptor, components.length);
     }
 
-    /** The constructor, with its arguments in an array. */
-    private MethodHandle spreader() {
-        MethodHandle known = spreader;
-        if (known == null) {
-            known = constructor
-                    .asSpreader(Object[].class, columns.size())
-                    .asType(MethodType.methodType(Object.class, Object[].class));
-            spreader = known;
+    /** Throws what the constructor throws. */
+    private T construct(Object[] values) throws Throwable {
+        try {
+            return Objects.requireNonNull(constructor).newInstance(values);
+        } catch (InvocationTargetException e) {
+            throw e.getTargetException();
         }
-        return known;
     }
 
     private void requireNoMore(Descriptor descriptor, int expected) {
@@ -155,7 +157,7 @@ final class RecordMapper<T> {
     }
 
     private FieldDescriptor field(Descriptor descriptor, String javaName) {
-        String name = javaName.replaceAll("([a-z0-9])([A-Z])", "$1_$2").toLowerCase(Locale.ROOT);
+        String name = WORD_BOUNDARY.matcher(javaName).replaceAll("$1_$2").toLowerCase(Locale.ROOT);
         FieldDescriptor field = descriptor.findFieldByName(name);
         if (field == null) {
             throw new IllegalStateException(descriptor.getFullName() + " has no field " + name + " for " + type);
@@ -258,7 +260,7 @@ final class RecordMapper<T> {
 
     /** @throws CodecException if the message has a field that its type does not know */
     static void requireKnown(Message message) {
-        if (!message.getUnknownFields().asMap().isEmpty()) {
+        if (!message.getUnknownFields().equals(UnknownFieldSet.getDefaultInstance())) {
             throw new CodecException(message.getDescriptorForType().getFullName() + " has unknown fields "
                     + message.getUnknownFields().asMap().keySet());
         }
@@ -285,7 +287,7 @@ final class RecordMapper<T> {
             }
         }
         try {
-            return (Object) spreader().invokeExact(values);
+            return construct(values);
         } catch (IllegalArgumentException | NullPointerException e) {
             throw new CodecException(message.getDescriptorForType().getFullName() + ": " + e.getMessage(), e);
         } catch (RuntimeException | Error e) {

@@ -18,14 +18,13 @@ import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.support.LateLogger;
 import computer.autonet.v1.GetCertifiedStateRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A place from which the committee's log can be followed without its history.
@@ -34,7 +33,6 @@ import org.slf4j.LoggerFactory;
  * @param entries from there to the one that completes the checkpoint
  */
 public record CommitteeStart(ProcessState<?> state, List<SealedEntry> entries, SignedCertificate checkpoint) {
-    private static final Logger LOG = LoggerFactory.getLogger(CommitteeStart.class);
 
     private static final int FIRST_PAGE = 16;
 
@@ -163,9 +161,10 @@ public record CommitteeStart(ProcessState<?> state, List<SealedEntry> entries, S
                                 .orElseThrow(() -> new CodecException("it differs from checkpoint " + proof.number()))))
                 .thenApply(Optional::of)
                 .exceptionally(failure -> {
-                    LOG.warn(
-                            "a node's copy of the validator set is refused: {}",
-                            Causes.of(failure).getMessage());
+                    LateLogger.of(CommitteeStart.class)
+                            .warn(
+                                    "a node's copy of the validator set is refused: {}",
+                                    Causes.of(failure).getMessage());
                     return Optional.empty();
                 });
     }

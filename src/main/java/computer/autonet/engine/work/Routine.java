@@ -6,18 +6,16 @@ import computer.autonet.client.Timer;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.support.LateLogger;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A step that is taken again whenever something has changed: one at a time, and after a pause if it failed. */
 final class Routine {
-    private static final Logger LOG = LoggerFactory.getLogger(Routine.class);
 
     private static final long FIRST_PAUSE_MILLIS = 200;
     private static final long LONGEST_PAUSE_MILLIS = 10_000;
@@ -147,7 +145,7 @@ final class Routine {
         }
         long pause = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(failures, 16));
         failures++;
-        LOG.debug("{} looks again in {} ms", name, pause, cause);
+        LateLogger.of(Routine.class).debug("{} looks again in {} ms", name, pause, cause);
         // What was due a moment ago may be done or too late by now: the next reading shows it.
         boolean overtaken = cause instanceof RefusedException refused
                 && (refused.is(Code.WRONG_PHASE)

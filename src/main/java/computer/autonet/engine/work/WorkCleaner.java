@@ -10,6 +10,7 @@ import computer.autonet.protocol.project.ProjectAccess;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.support.LateLogger;
 import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
@@ -19,12 +20,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Releases the work files of projects that have ended or are dormant, and erases those of confidential ones (RETAIN-11). */
 final class WorkCleaner implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(WorkCleaner.class);
     private static final long INTERVAL_MILLIS = 60_000;
 
     /** Longer than a search pauses a trial, or an owner usually takes to add funds. */
@@ -74,7 +72,7 @@ final class WorkCleaner implements AutoCloseable {
                         executor)
                 .whenComplete((cleaned, failure) -> {
                     if (failure != null && Causes.of(failure) instanceof UncheckedIOException e) {
-                        LOG.warn("{}", e.getMessage());
+                        LateLogger.of(WorkCleaner.class).warn("{}", e.getMessage());
                     }
                     // The timer must not keep a discarded engine's caches in memory.
                     var self = new WeakReference<>(this);

@@ -24,6 +24,7 @@ import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.support.DaemonThreads;
+import computer.autonet.support.LateLogger;
 import computer.autonet.support.UserError;
 import computer.autonet.v1.GetBlobRequest;
 import computer.autonet.v1.GetBlobResponse;
@@ -46,8 +47,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Hosts a private network with the rules and log format of a node, but without its cluster, database and keystore, which take seconds
@@ -56,7 +55,6 @@ import org.slf4j.LoggerFactory;
 final class LightHost extends DirectGateway implements EmbeddedHost {
     static final String JOURNAL = "entries.log";
 
-    private static final Logger LOG = LoggerFactory.getLogger(LightHost.class);
     private static final String LOCK = "owner.lock";
     private static final int CHUNK_BYTES = 1 << 20;
     private static final int DISK_THREADS = 4;
@@ -170,7 +168,7 @@ final class LightHost extends DirectGateway implements EmbeddedHost {
             } catch (IOException | UncheckedIOException | CompletionException e) {
                 failure = unusable(folder, Causes.of(e));
             } catch (RuntimeException | Error e) {
-                LOG.error("the embedded network failed", e);
+                LateLogger.of(LightHost.class).error("the embedded network failed", e);
                 failure =
                         new RefusedException("INTERNAL", "the embedded network failed", "this is a bug, see the trace");
             }
