@@ -43,7 +43,7 @@ def _run(words: list[str]) -> int:
             command += _terminal_flags() if has_escapes else []
             return windows.run(command, properties, [MAIN, *words], jvm.options.environment)
     archive = ClassArchive()
-    command += archive.flags()
+    command += archive.flags(jvm.options.facts)
     archive.request()
     command += [*_terminal_flags(), *(f"-D{name}={value}" for name, value in properties.items()), MAIN, *words]
     # Python ignores these, and the program would inherit that.

@@ -1,5 +1,7 @@
 """The class archive (CDS), which shortens the JVM's start. A background job writes it after the first command.
 
+From Java 25 on, the job also writes an ahead-of-time cache, which deploy/jvm-options gives to trainings on small tables.
+
 Windows gets none, because the job could only be tried under Wine, where it ran for minutes without finishing.
 """
 
@@ -15,6 +17,8 @@ from pathlib import Path
 
 from . import HOME
 from .jvm import Jvm
+
+WARMUP = "computer.autonet.app.CdsWarmup"
 
 # A command that runs for longer is not waited for.
 WAIT_SECONDS = 60
@@ -35,8 +39,13 @@ class ClassArchive:
             with suppress(RuntimeError, OSError):
                 self._folder = _cache() / "autonet" / "classes" / _key(HOME)
 
-    def flags(self) -> list[str]:
+    def flags(self, facts: set[str]) -> list[str]:
+        # The JVM refuses a cache together with some options, such as -Xshare.
+        has_options = any(map(os.environ.get, ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")))
         with suppress(OSError):
+            if self._folder and "@aot-cache" in facts and not has_options and (self._folder / "train.aot").is_file():
+                file = self._folder / "train.aot"
+                return [f"-XX:AOTCache={file}", "-Xlog:disable", "-Xlog:all=error,aot*=off,cds*=off:stderr"]
             if self._folder and (self._folder / "classes.jsa").is_file():
                 file = self._folder / "classes.jsa"
                 return [f"-XX:SharedArchiveFile={file}", "-Xlog:disable", "-Xlog:all=error:stderr"]
@@ -97,15 +106,27 @@ def _write(command_pid: int) -> None:
         subprocess.run([*jvm.command(), *arguments], env=environment, check=True, timeout=RETRY_SECONDS / 2)
 
     classes = Path("classes.txt")
-    java("-XX:TieredStopAtLevel=1", f"-XX:DumpLoadedClassList={classes}", "computer.autonet.app.CdsWarmup", "--train")
+    java("-XX:TieredStopAtLevel=1", f"-XX:DumpLoadedClassList={classes}", WARMUP, "--train")
     classes.write_bytes(re.sub(UNFIT_LAMBDAS, b"", classes.read_bytes()))
     java("-Xshare:dump", f"-XX:SharedClassListFile={classes}", "-XX:SharedArchiveFile=new.jsa")
     classes.unlink()
-    # The JVM maps an archive unchecked, so a power cut must not leave half of one.
-    os.chmod("new.jsa", 0o600)
-    with open("new.jsa", "r+b") as written:
+    _publish("new.jsa", "classes.jsa")
+    if "@java25" in jvm.options.facts:
+        try:
+            java("-XX:TieredStopAtLevel=1", "-XX:AOTMode=record", "-XX:AOTConfiguration=new.log", WARMUP, "--only-train")
+            java("-XX:AOTMode=create", "-XX:AOTConfiguration=new.log", "-XX:AOTCache=new.aot")
+            _publish("new.aot", "train.aot")
+        finally:
+            for name in ("new.log", "new.aot"):
+                Path(name).unlink(missing_ok=True)
+
+
+def _publish(draft: str, name: str) -> None:
+    """The JVM maps an archive unchecked, so a power cut must not leave half of one."""
+    os.chmod(draft, 0o600)
+    with open(draft, "r+b") as written:
         os.fsync(written)
-    os.replace("new.jsa", "classes.jsa")
+    os.replace(draft, name)
 
 
 if __name__ == "__main__":

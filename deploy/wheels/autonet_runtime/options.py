@@ -11,6 +11,8 @@ from pathlib import Path
 # The class archive needs compressed pointers, which end at 32 GiB.
 MAX_HEAP_MEBIBYTES = 30_000
 
+SMALL_FILE_BYTES = 65_536
+
 LARGE_HEAP = r"(?i)([3-9]|\d\d+)g|(2[1-9]\d\d|[3-9]\d{3}|\d{5,})m"
 
 
@@ -23,12 +25,15 @@ class Options:
         self.first: list[str] = []
         self.environment = dict(environment)
         self.facts = {"@wheel", *(f"@java{number}" for number in range(feature + 1))}
+        self._words = words
         self._line = " ".join(words) + " $ "
         applies = False
         for row in table.splitlines():
             keyword, _, values = row.strip().partition(" ")
             if keyword == "when" or (applies and keyword in ("and", "unless")):
                 applies = any(map(self._holds, values.split(" | "))) != (keyword == "unless")
+            elif applies and keyword == "only":
+                applies = all(word.split("=")[0] in values.split() for word in self._line.split() if word[0] == "-")
             elif applies and keyword == "stop":
                 break
             elif applies and keyword not in ("", "#"):
@@ -40,6 +45,8 @@ class Options:
             return sys.platform == "linux" and os.uname().machine == "x86_64" and "avx512vl" in _read("/proc/cpuinfo")
         if pattern == "@huge-pages":
             return "[madvise]" in _read("/sys/kernel/mm/transparent_hugepage/enabled")
+        if pattern == "@small-file":
+            return any(os.path.isfile(word) and os.path.getsize(word) <= SMALL_FILE_BYTES for word in self._words[1:2])
         return pattern in self.facts if pattern.startswith("@") else fnmatchcase(self._line, pattern + " *")
 
     def _act(self, action: str, values: list[str]) -> None:

@@ -23,6 +23,7 @@ for word; do
   case $word in
     -XX:DumpLoadedClassList=classes.txt) echo rehearsed >classes.txt ;;
     -XX:SharedArchiveFile=new.jsa) cp classes.txt new.jsa ;;
+    -XX:AOTCache=new.aot) echo cached >new.aot ;;
   esac
 done
 printf '%s\\n' "$@"
@@ -88,6 +89,23 @@ class Launchers(unittest.TestCase):
                 added = [f"{name}={value}" for name, value in chosen.environment.items() if name not in variables]
                 printed = self.start(*self.shell, "--jvm-options", *words, status=0, **variables)
                 self.assertEqual(printed, chosen.flags + added, words)
+
+    def test_both_leave_out_c2_only_for_a_small_table_with_default_work(self):
+        self.write("small table.csv", "x" * 65_536)
+        self.write("large.csv", "x" * 65_537)
+        for file, flags, tier in [
+            ("small table.csv", "--label y", 1),
+            ("small table.csv", "--label=y --model=auto --out model --json", 1),
+            ("small table.csv", "--label y --model mlp:1024", 4),
+            ("small table.csv", "--label y --search 16", 4),
+            ("small table.csv", "--label y --rounds=900", 4),
+            ("small table.csv", "--text x --label y", 4),
+            ("large.csv", "--label y", 4),
+            ("missing.csv", "--label y", 4),
+        ]:
+            for launcher in (self.shell, self.python):
+                started = self.start(*launcher, "train", self.home / file, *flags.split())
+                self.assertIn(f"-XX:TieredStopAtLevel={tier}", started, (file, flags))
 
     def test_both_start_java_alike(self):
         def started(launcher, words):
@@ -191,6 +209,23 @@ class Launchers(unittest.TestCase):
         os.utime(self.home / "lib/autonet.jar", (1, 1))
         archive.delete_unused(cache)
         self.assertEqual(list(cache.iterdir()), [])
+
+    def test_on_java_25_only_a_small_table_gets_the_aot_cache(self):
+        def archives(*words, **variables):
+            lines = self.start(*self.python, *words, status=0, AUTONET_CLASS_ARCHIVE="", **variables)
+            return [Path(line).name for line in lines if line.startswith(("-XX:SharedArchiveFile", "-XX:AOTCache"))]
+
+        self.use_java(25)
+        self.write("jre/bin/java", JAVA.replace("exit 7", ""))
+        self.write("small.csv", "x,y")
+        train = ["train", self.home / "small.csv", "--label=y"]
+        self.assertEqual(archives(*train), [])
+        deadline = time.monotonic() + 300
+        while not list(self.root.glob(".cache/autonet/classes/*/train.aot")) and time.monotonic() < deadline:
+            time.sleep(0.05)
+        self.assertEqual(archives(*train), ["train.aot"])
+        self.assertEqual(archives(*train, JAVA_TOOL_OPTIONS="-Xshare:auto"), ["classes.jsa"])
+        self.assertEqual(archives("status"), ["classes.jsa"])
 
 
 if __name__ == "__main__":

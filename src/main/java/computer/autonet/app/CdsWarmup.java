@@ -11,6 +11,7 @@ import computer.autonet.codec.MessageCodec;
 import computer.autonet.codec.UnfitKindException;
 import computer.autonet.port.file.PrivateFolder;
 import computer.autonet.service.train.Preloader;
+import computer.autonet.support.net.ProxyWarnings;
 import computer.autonet.terminal.ProfileStore;
 import computer.autonet.v1.GetCertifiedStateRequest;
 import computer.autonet.v1.GetNonceResponse;
@@ -39,7 +40,8 @@ import picocli.CommandLine;
 
 /**
  * Loads the classes that most commands use and exits, so that the launcher can archive them (CDS) and detect an
- * incomplete process kind. It needs no node and leaves no files. With {@code --train} it also trains two tiny models.
+ * incomplete process kind. It needs no node and leaves no files. With {@code --train} it also trains two tiny models, and with
+ * {@code --only-train} it does nothing else.
  */
 final class CdsWarmup {
     /** The exit status of a program that cannot start. */
@@ -54,23 +56,28 @@ final class CdsWarmup {
     private CdsWarmup() {}
 
     public static void main(String[] arguments) throws IOException {
+        LauncherContract.setUpOutput();
+        ProxyWarnings.sendTo(System.err::println);
+        Main.start("--version");
+        if (List.of(arguments).contains("--only-train")) {
+            try (PrivateFolder folder = PrivateFolder.temporary()) {
+                trainBoth(folder.path());
+            }
+            System.exit(0);
+        }
         try {
             KindCodec.requireComplete();
         } catch (ExceptionInInitializerError e) {
             System.err.println(UnfitKindException.behind(e).orElseThrow(() -> e).getMessage());
             System.exit(UNFIT);
         }
-        LauncherContract.setUpOutput();
-        Main.start("--version");
         CommandLine all = Main.line();
         all.getUsageMessage();
         all.getSubcommands().values().forEach(CommandLine::getUsageMessage);
         try (PrivateFolder folder = PrivateFolder.temporary()) {
             runCommands(folder.path());
             if (List.of(arguments).contains("--train")) {
-                Preloader.start();
-                train(folder.path(), "mlp");
-                train(folder.path(), "auto");
+                trainBoth(folder.path());
             }
         }
         System.exit(0);
@@ -110,6 +117,12 @@ final class CdsWarmup {
         }
     }
 
+    private static void trainBoth(Path folder) throws IOException {
+        Preloader.start();
+        train(folder, "auto");
+        train(folder, "mlp");
+    }
+
     /** Trains on a made-up table, and returns the exit status. */
     static int train(Path folder, String model) throws IOException {
         Path table = Files.writeString(
@@ -127,9 +140,6 @@ final class CdsWarmup {
                 table.toString(),
                 "--label=class",
                 "--model=" + model,
-                "--rounds=2",
-                "--steps=4",
-                "--solvers=" + (model.equals("mlp") ? 3 : 1),
                 "--out=" + folder.resolve(model),
                 "--data-dir=" + folder.resolve(model + "-run"));
     }

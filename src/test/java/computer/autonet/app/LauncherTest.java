@@ -318,12 +318,13 @@ class LauncherTest {
                 for word; do
                   case $word in
                     -XX:DumpLoadedClassList=*) echo java/lang/Object >"${word#*=}" ;;
-                    -XX:SharedArchiveFile=*) archive=${word#*=} ;;
+                    -XX:SharedArchiveFile=* | -XX:AOTCache=*) archive=${word#*=} ;;
                   esac
                 done
                 case "$*" in
                   *CdsWarmup*) . "${0%/*}/rehearsal" ;;
                   *-Xshare:dump*) echo archived >"$archive" ;;
+                  *AOTMode=create*) echo cached >"$archive"; [ ! -f disk-full ] ;;
                   *) cat "${archive:-}" 2>/dev/null || echo plain; exit 7 ;;
                 esac""");
         return shell(
@@ -342,6 +343,34 @@ class LauncherTest {
                         "cat target/run/*/*.jsa",
                         "./autonet predict"))
                 .containsExactly("plain", "7", "plain", "archived", "archived");
+    }
+
+    private List<String> onJava25WithASmallTable(String... lines) throws Exception {
+        Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
+        Files.writeString(checkout.resolve("small.csv"), "x,y\n");
+        return withClassList(
+                "unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS",
+                "./autonet --version >&2",
+                String.join("\n", lines));
+    }
+
+    @Test
+    void onlyASmallTableWithDefaultWorkStartsFromTheAotCache() throws Exception {
+        assertThat(onJava25WithASmallTable(
+                        "./autonet train small.csv --label y --model auto",
+                        "./autonet train small.csv --label y --search 16",
+                        "./autonet train small.csv --label y --model mlp:1024",
+                        "JAVA_TOOL_OPTIONS=-Xshare:auto ./autonet train small.csv --label y",
+                        "seq 20000 >large.csv; ./autonet train large.csv --label y",
+                        "./autonet status"))
+                .containsExactly("cached", "archived", "archived", "archived", "archived", "archived");
+    }
+
+    @Test
+    void anAotCacheThatCouldNotBeFinishedIsNeitherUsedNorKept() throws Exception {
+        Files.createFile(checkout.resolve("disk-full"));
+        assertThat(onJava25WithASmallTable("./autonet train small.csv --label y", "find target -name '*.aot*'"))
+                .containsExactly("archived");
     }
 
     @Test
