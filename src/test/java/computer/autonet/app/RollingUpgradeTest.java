@@ -5,7 +5,6 @@ import static computer.autonet.cli.train.TrainRuns.words;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.api.Keyring;
 import computer.autonet.api.RemoteNetwork;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.ExportedLogs;
@@ -13,15 +12,15 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RemoteGateway;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Input;
-import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.BuiltRelease;
 import computer.autonet.testkit.Forked;
@@ -29,7 +28,6 @@ import computer.autonet.testkit.LoadBalancer;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Payments;
-import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.TestCassandra;
 import computer.autonet.testkit.ThreeNodes;
 import computer.autonet.testkit.TinyProject;
@@ -39,23 +37,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The steps of docs/upgrade.md and docs/operate/rules.md, from the real programs of release 0.5 on Cassandra.
  *
  * <p>The old worker is the training's only solver, and the nodes' coordinators replay each of its updates. The test suspends
- * that worker between rounds, so that the training outlasts the upgrade on a machine of any speed.
+ * that worker between rounds, so that the training outlasts the upgrade on a machine of any speed. For the same reason it holds
+ * back the old seller until a node has begun to stop, so that each hand-over meets a batch job.
  */
 @Tag("cassandra")
 @Tag("alone")
-class RollingUpgradeTest {
+class RollingUpgradeTest extends UpgradeScenario {
     private static final String OLD_COMMIT = "039addd5";
     private static final String OLD_VERSION = "0.5.0";
     private static final String NEW_VERSION = "0.6.0";
@@ -73,24 +68,11 @@ class RollingUpgradeTest {
     /** In the line that a worker prints for a published round. */
     private static final String PUBLISHED = "1 accepted, 0 rejected";
 
-    /** Longer than the worker is ever suspended. */
-    private static final String PHASES = "--phase-seconds=900";
-
-    /** From {@code network create}. */
-    private static final Amount WORKER_FUNDS = Amount.ofTokens(20_000);
-
     private static final Hash PAYER_SEED = Hash.digest("payer");
     private static final Hash PAYEE = Hash.digest("payee");
     private static final String PAID = "paid ";
-    private static final long SECONDS = 90;
-    private static final int LINES_SHOWN = 40;
 
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-    private Path folder;
-
-    private final List<Forked> started = new ArrayList<>();
-    private final long begunNanos = System.nanoTime();
-    private String gateway = "";
+    private String court = "";
 
     /** Without the archive, upgraded nodes would get the tests' class path, and wait for toy kinds that the old nodes do not host. */
     @BeforeAll
@@ -98,15 +80,8 @@ class RollingUpgradeTest {
         System.setProperty("autonet.class-archive", "true");
     }
 
-    @AfterEach
-    void stop() throws InterruptedException {
-        for (Forked process : started) {
-            process.close();
-        }
-    }
-
     @Test
-    void nodesOfTheLastReleaseAreUpgradedDuringATrainingAndThenRunABatchJobAndABounty() throws Exception {
+    void nodesOfTheLastReleaseAreUpgradedDuringATrainingAndBatchJobsAndThenEnactVersion6() throws Exception {
         BuiltRelease old = BuiltRelease.assume(OLD_COMMIT);
         Hash payer = Ed25519Key.ofSeed(PAYER_SEED.toArray()).identity().address();
         try (ThreeNodes cluster = ThreeNodes.ofRelease(
@@ -124,6 +99,10 @@ class RollingUpgradeTest {
                 // A running client stays with one address, even if it was given several.
                 var balancer = new LoadBalancer(cluster.gateways)) {
             gateway = balancer.address();
+            try (RemoteGateway remote = RemoteNetwork.at(gateway).connect()) {
+                Genesis genesis = Local.await(new NetworkClient(remote).genesis(), SECONDS);
+                court = "--court=" + NetworkCourt.of(genesis).orElseThrow();
+            }
             upgrade(old, cluster);
         } catch (Exception | AssertionError e) {
             throw new AssertionError(e + "\n" + lastLines(), e);
@@ -146,12 +125,22 @@ class RollingUpgradeTest {
                         "--wait-for-workers")));
         ProcessId project = ProcessId.parse(owner.await("project ", SECONDS));
         Forked worker = keep(old.start(folder.resolve("worker.txt"), worker("solver-1", "--project=" + project)));
+        // It asks too much to join the training.
+        Forked seller = keep(
+                old.start(folder.resolve("old-seller.txt"), worker("solver-3", "--auto", "--min-pay=1000000", court)));
         trainOneRound(worker);
         old.run(folder.resolve("backup.txt"), "backup", "--gateway=" + gateway, "--out=" + folder.resolve("backup"));
         step("release " + OLD_VERSION + " has trained a round and written a backup");
 
         for (int node = 0; node < NODES; node++) {
+            cluster.awaitNothingAtRisk();
+            seller.suspend();
+            Forked job = startOldJob(old, project, node);
+            job.awaitWords("locked ", SECONDS);
+            cluster.nodes.get(node).terminate();
+            seller.resume();
             replace(cluster, node, worker);
+            finish(job);
             awaitTransfers(python);
         }
         assertThat(worker.said(PUBLISHED))
@@ -172,12 +161,20 @@ class RollingUpgradeTest {
             python.terminate();
             assertThat(finish(python)).contains("published " + ROUNDS, "model " + model);
 
-            enactRulesVersion6(cluster);
-            step("rules version 6 is in force");
-            runBatchJob(project);
-            step("the batch job is done");
+            enactWithAnOldMember(old, client, () -> enactRulesVersion6(cluster));
+            runBatchJobs(project);
+            step("the batch jobs are done");
+            seller.terminate();
+            seller.status(SECONDS);
+            assertThat(wealth(client, identity("solver-3").address())).isGreaterThanOrEqualTo(WORKER_FUNDS);
+            step("the old seller has stopped, and said:\n" + seller.text());
             runBounty();
             step("the bounty is settled");
+            runTrial(client);
+            step("judges have ruled");
+            awaitValidatorsPay(
+                    cluster.keys(0).signer("coordinator-1").identity().address());
+            step("a validator is paid");
 
             Payments.check(GatewayLogSource.of(remote), folder.resolve("export"), List.of());
             requireBackupContinued();
@@ -186,11 +183,26 @@ class RollingUpgradeTest {
         }
     }
 
+    private Forked startOldJob(BuiltRelease old, ProcessId project, int node) throws IOException {
+        return keep(old.start(
+                folder.resolve("old-job-" + node + ".txt"),
+                words(job(project, "old-" + node), "--round=1", as("d", "coordinator-2"))));
+    }
+
+    private List<Object> job(ProcessId project, String name) {
+        return List.of(
+                "infer",
+                "--model=" + project,
+                "--input=" + PENGUINS,
+                "--out=" + folder.resolve(name + ".csv"),
+                "--budget=1",
+                "--journal=" + folder.resolve("jobs"),
+                court);
+    }
+
     /** One round runs while the node stops, another while it is away, and a third when it is back. */
     private void replace(ThreeNodes cluster, int node, Forked worker) throws Exception {
-        cluster.awaitNothingAtRisk();
         Forked leaving = cluster.nodes.get(node);
-        leaving.terminate();
         trainOneRound(worker);
         finish(leaving);
         trainOneRound(worker);
@@ -230,8 +242,7 @@ class RollingUpgradeTest {
 
     private void enactRulesVersion6(ThreeNodes cluster) throws IOException, InterruptedException {
         assertThat(rulesVersion(cluster, 0)).isEqualTo(5);
-        JsonNode proposed = run("law", "propose", "--title=Upgrade", "rules-version=6", as("owner", "owner"));
-        run("law", "judge", proposed.required("amendment"), "--support=yes", as("owner", "owner"));
+        amend("rules-version=6");
         long deadline = Patience.until(SECONDS);
         for (int node = 0; node < NODES; node++) {
             while (rulesVersion(cluster, node) != 6) {
@@ -248,43 +259,20 @@ class RollingUpgradeTest {
     }
 
     /** The old worker's successor sells, with the same key and folder. Without a profile, it must be told its court. */
-    private void runBatchJob(ProcessId project) throws IOException, InterruptedException {
-        String court = "--court="
-                + run("court", "create", "--name=disputes", as("owner", "owner"))
-                        .required("court")
-                        .asText();
+    private void runBatchJobs(ProcessId project) throws IOException, InterruptedException {
         Forked seller = start("seller", worker("solver-1", "--auto", court));
-        Path bought = folder.resolve("bought.csv");
         Path local = folder.resolve("local.csv");
 
-        JsonNode job = run(
-                "infer",
-                "--model=" + project,
-                "--input=" + PENGUINS,
-                "--out=" + bought,
-                "--budget=1",
-                "--journal=" + folder.resolve("jobs"),
-                court,
-                as("owner", "owner"));
+        JsonNode job = run(job(project, "best"), as("owner", "owner"));
+        run(job(project, "first"), "--round=1", as("owner", "owner"));
         run("predict", folder.resolve("model"), PENGUINS, "--out=" + local);
 
-        assertThat(bought).hasSameBinaryContentAs(local);
+        assertThat(folder.resolve("best.csv")).hasSameBinaryContentAs(local);
         assertThat(job.required("cost").asDouble()).isPositive();
+        for (int node = 0; node < NODES; node++) {
+            assertThat(folder.resolve("old-" + node + ".csv")).hasSameBinaryContentAs(folder.resolve("first.csv"));
+        }
         seller.kill();
-    }
-
-    private void runBounty() throws IOException, InterruptedException {
-        Forked owner = start("bounty", train("bounty", "--bounty=100", "--rounds=1", "--joining-time=1s"));
-        String project = owner.await("project ", SECONDS);
-        Forked holder =
-                start("holder", worker("solver-2", "--project=" + project, "--data", PENGUINS, "--keep-data-private"));
-        finish(holder);
-        finish(owner);
-
-        // The holder has the owner's own rows, so it may stay below the floor.
-        assertThat(holder.text()).contains("is plausible", "its update removed part of the loss", "charged 0 ATN");
-        assertThat(owner.text()).contains("pay began at", " of 100 ATN paid");
-        run("verify", folder.resolve("bounty"));
     }
 
     /** Each log of the old release's backup is the start of that log now. */
@@ -321,75 +309,9 @@ class RollingUpgradeTest {
 
     /** Returns what a worker's account has gained: most of the 100 ATN on offer, and what the worker has reported. */
     private Amount requirePaid(NetworkClient client, String solver, Forked worker) throws IOException {
-        char[] password =
-                Files.readString(folder.resolve("network/d.password")).strip().toCharArray();
-        var identity = Keyring.open(folder.resolve("network/d.p12"), password).identity(solver);
-        Amount gain = wealth(client, identity.address()).minus(WORKER_FUNDS);
+        Amount gain = wealth(client, identity(solver).address()).minus(WORKER_FUNDS);
         assertThat(gain).isBetween(Amount.ofTokens(50), Amount.ofTokens(100));
         assertThat(worker.text()).contains("earned " + gain.brief() + " ATN, charged 0 ATN");
         return gain;
-    }
-
-    private static Amount wealth(NetworkClient client, Hash address) {
-        return Local.await(client.account(address), SECONDS).state().total();
-    }
-
-    private String[] train(String name, Object... flags) {
-        return new TrainRuns(folder)
-                .command(
-                        name,
-                        PENGUINS,
-                        List.of("--label=species", "--solvers=1", "--publish-data", PHASES),
-                        List.of(flags),
-                        as("owner", "owner"));
-    }
-
-    private String[] worker(String name, Object... flags) {
-        return words("worker", "--work-dir=" + folder.resolve(name), List.of(flags), as("d", name));
-    }
-
-    private List<Object> as(String keystore, String name) {
-        return List.of("--gateway=" + gateway, TrainRuns.identity(folder.resolve("network"), keystore, name));
-    }
-
-    /** Runs a command of this build, which must succeed. */
-    private static JsonNode run(Object... command) throws IOException {
-        return JsonMappers.JSON.readTree(Printed.by(words(List.of(command), "--json")));
-    }
-
-    private Forked start(String name, String... command) throws IOException {
-        return keep(Forked.start(folder.resolve(name + ".txt"), List.of(), command));
-    }
-
-    private Forked keep(Forked process) {
-        started.add(process);
-        return process;
-    }
-
-    private static String finish(Forked process) throws IOException, InterruptedException {
-        assertThat(process.status(SECONDS)).as(process.text()).isZero();
-        return process.text();
-    }
-
-    private void step(String what) {
-        System.out.println((System.nanoTime() - begunNanos) / 1_000_000_000 + " s: " + what);
-    }
-
-    /** The end of each program's output, and of each node's log. */
-    private String lastLines() throws IOException {
-        var all = new StringBuilder();
-        try (Stream<Path> files = Files.walk(folder, 2)) {
-            for (Path file : files.filter(
-                            each -> each.endsWith("node.log") || each.toString().endsWith(".txt"))
-                    .sorted()
-                    .toList()) {
-                List<String> lines = Files.readAllLines(file);
-                all.append(file).append(":\n");
-                lines.stream()
-                        .skip(Math.max(0, lines.size() - LINES_SHOWN))
-                        .forEach(line -> all.append("  ").append(line).append('\n'));
-            }
-        }
-        return all.toString();
     }
 }
