@@ -16,6 +16,7 @@ import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.Judge.Judgement;
 import computer.autonet.port.llm.JudgeTranscript;
 import computer.autonet.port.llm.LocalModel;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.trial.ReplayableModel;
 import computer.autonet.protocol.trial.TrialState.Stage;
@@ -128,6 +129,27 @@ class JudgeReasonsTest extends AtAShell {
                             .get("jurors")
                             .asInt())
                     .isEqualTo(1);
+        }
+    }
+
+    @Test
+    void trial20AReplayFindsTheQuantizationOfAJudgeByItsEnlistment() throws IOException {
+        Path folder = rejectingModel();
+        try (LocalModel usual = TinyJudge.open(folder);
+                LocalModel small = TinyJudge.open(folder, Quantization.INT4)) {
+            assertThat(small.enlistment().weights())
+                    .isEqualTo(usual.enlistment().weights());
+            assertThat(small.enlistment()).isNotEqualTo(usual.enlistment());
+            Judge honest = small.judge();
+            String court = court("--judge " + honest.model());
+            var liar = new Altering(honest, real -> new Judgement(1, real.prompt(), real.transcript()));
+            var judges = new SeatedJudges(this, court, honest, honest, liar);
+            json("judge ask Harmless? --as alice --court " + court);
+
+            Shell.Ran ran = run("judge show --replay --json --model", folder.toString(), judges.runUntil(Stage.RULED));
+
+            assertThat(ran.json().get("replay").asText())
+                    .isEqualTo("2 confirmed, 1 false, 0 abstained, 0 not replayed");
         }
     }
 
