@@ -68,10 +68,11 @@ class QuantizedJobsTest {
                 terminal.type("autonet infer --input texts.txt --out bought.jsonl --check 100% --budget 1 --model "
                         + bought + " " + flags + owner);
         List<Object> words = new ArrayList<>(List.of(flags.split(" ")));
-        words.addAll(List.of("--no-cache", "--out", home.resolve("local.jsonl")));
-        LocalModels.predict(home.resolve(local), home.resolve("texts.txt"), words.toArray());
+        words.addAll(List.of(
+                home.resolve(local), home.resolve("texts.txt"), "--no-cache", "--out", home.resolve("local.jsonl")));
+        LocalModels.predict(words.toArray());
 
-        assertThat(printed).containsPattern("checked +12").doesNotContain("ANSWER_FALSE");
+        assertThat(printed).containsPattern("checked rows +12").doesNotContain("ANSWER_FALSE");
         assertThat(home.resolve("bought.jsonl")).hasSameBinaryContentAs(home.resolve("local.jsonl"));
     }
 }

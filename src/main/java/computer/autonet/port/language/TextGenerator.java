@@ -43,11 +43,7 @@ public interface TextGenerator extends PromptTokenizer {
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Prompt(
-            int[] tokens, GenerationSettings settings, Optional<OutputGrammar> grammar, Optional<int[]> expected) {
-        public Prompt(int[] tokens, GenerationSettings settings, Optional<OutputGrammar> grammar) {
-            this(tokens, settings, grammar, Optional.empty());
-        }
-    }
+            int[] tokens, GenerationSettings settings, Optional<OutputGrammar> grammar, Optional<int[]> expected) {}
 
     /** Continues all prompts as one batch on the calling thread, each with the result of {@link #generate}. A common beginning is computed once. */
     List<GeneratedText> generateAll(List<Prompt> prompts, BooleanSupplier cancelled);
