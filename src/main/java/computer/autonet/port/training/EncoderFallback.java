@@ -22,7 +22,7 @@ public final class EncoderFallback {
         return RulesFeature.CONV_JEPA_WORKERS.isEnacted(law)
                 ? Optional.empty()
                 : Optional.of(warning(
-                        "a network with rules version " + law.rulesVersion() + " may have workers without conv-jepa",
+                        "a network with rules before version 4 may have workers without conv-jepa",
                         "give --model conv-jepa if all workers run release 0.4 or later, or train without --gateway"));
     }
 
