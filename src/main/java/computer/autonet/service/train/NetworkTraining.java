@@ -4,6 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelTiming;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -172,6 +173,26 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                 settings.find(TrainOption.WORKER_SPEED));
     }
 
+    /** The time of the command without a network, where its family may have other defaults. */
+    private long localMillis(TrainingOrder onNetwork, MachineSpeed speed) {
+        TrainingJob remote = onNetwork.first();
+        JobPlanner planner = JobPlanner.local(settings);
+        ModelFamily family = ModelFamily.named(remote.initial().manifest().family());
+        if (planner.forFamily(family, workflow.importer().options().revision()).source()
+                != JobPlanner.DefaultsSource.LOCAL) {
+            return TrainingEstimate.localMillis(onNetwork, speed);
+        }
+        TrainingOrder local = new TrainWorkflow(
+                        TrainingListener.NONE, workflow.importer(), workflow.trainer(), workflow.locations())
+                .prepare(data, planner, JobPlanner.Scaling.ON)
+                .order();
+        // A step of trees reads a whole shard, whose size may differ.
+        boolean sameStep = !remote.growsTrees()
+                && local.first().plan().batch() == remote.plan().batch();
+        return TrainingEstimate.localMillis(
+                local, sameStep ? speed : MachineSpeed.measure(local.first(), workflow.trainer()));
+    }
+
     /** Only reads from the network. Without one, it assumes default protocol parameters and enough workers. */
     Report estimate(Optional<Session> session) {
         Law law = session.map(open -> open.await(open.client().law())).orElseGet(EmbeddedNetwork::defaultLaw);
@@ -196,7 +217,7 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                 session.map(network -> KnownWorkers.on(network, law, known -> false))
                         .orElse(KnownWorkers.NONE),
                 law);
-        return new TrainingEstimate(quote, speed)
+        return new TrainingEstimate(quote, speed, localMillis(order, speed))
                 .report(
                         workflow.listener(),
                         settings.has(TrainOption.BUDGET),

@@ -37,36 +37,65 @@ final class TrainingEstimate {
 
     private final long uploadBytes;
 
+    private final long localMillis;
+
+    /** For a command that trains the same job on this machine as on a network. */
     TrainingEstimate(TrainingQuote quote, MachineSpeed speed) {
+        this(quote, speed, localMillis(quote.order(), speed));
+    }
+
+    /** @param localMillis the time of the job that the command trains on this machine */
+    TrainingEstimate(TrainingQuote quote, MachineSpeed speed, long localMillis) {
         this.quote = quote;
         this.job = quote.order().first();
         this.schedule = quote.order().schedule();
-        long validation =
-                speed.example().multipliedBy(job.data().validation().count()).toMillis();
-        this.round = job.work(speed.step().multipliedBy(job.plan().steps()).toMillis(), validation);
-        this.embeddingMillis = speed.embedding()
-                .multipliedBy(
-                        job.data().trainingCount() + job.data().validation().count())
-                .toMillis();
-        this.hiddenSetMillis = job.proposers()
-                .map(terms -> speed.step().multipliedBy(terms.tasks()).toMillis()
-                        / (2L * job.plan().batch()))
-                .orElse(0L);
+        this.round = roundWork(job, speed);
+        this.embeddingMillis = embeddingMillis(job, speed);
+        this.hiddenSetMillis = hiddenSetMillis(job, speed);
+        this.localMillis = localMillis;
         var bytes = new AtomicLong(job.data().validation().toBytes().length);
         job.data().shards().forEach(shard -> bytes.addAndGet(shard.toBytes().length));
         quote.order().forEachModelBlob((model, blob) -> bytes.addAndGet(blob.length));
         this.uploadBytes = bytes.get();
     }
 
+    private static RoundWork roundWork(TrainingJob job, MachineSpeed speed) {
+        long validation =
+                speed.example().multipliedBy(job.data().validation().count()).toMillis();
+        return job.work(speed.step().multipliedBy(job.plan().steps()).toMillis(), validation);
+    }
+
+    private static long embeddingMillis(TrainingJob job, MachineSpeed speed) {
+        return speed.embedding()
+                .multipliedBy(
+                        job.data().trainingCount() + job.data().validation().count())
+                .toMillis();
+    }
+
+    private static long hiddenSetMillis(TrainingJob job, MachineSpeed speed) {
+        return job.proposers()
+                .map(terms -> speed.step().multipliedBy(terms.tasks()).toMillis()
+                        / (2L * job.plan().batch()))
+                .orElse(0L);
+    }
+
     /** Embedded participants share their results, so nothing is computed twice. */
-    long localMillis() {
+    static long localMillis(TrainingOrder order, MachineSpeed speed) {
+        TrainingJob job = order.first();
+        RoundWork round = roundWork(job, speed);
         return LOCAL_START_MILLIS
-                + embeddingMillis
-                + schedule.totalRounds()
+                + embeddingMillis(job, speed)
+                + order.schedule().totalRounds()
                         * (job.solvers() * round.trainingMillis()
                                 + round.validationMillis()
-                                + proposers() * (TaskScreening.CANDIDATES_PER_TASK + 1L) * hiddenSetMillis
+                                + proposers(job)
+                                        * (TaskScreening.CANDIDATES_PER_TASK + 1L)
+                                        * hiddenSetMillis(job, speed)
                                 + LOCAL_ROUND_MILLIS);
+    }
+
+    long localMillis() {
+        return localMillis;
     }
 
     /**
@@ -82,14 +111,14 @@ final class TrainingEstimate {
                 localMillis() - Math.round(sparedTrainings * schedule.totalRounds() * round.trainingMillis()));
     }
 
-    private int proposers() {
+    private static int proposers(TrainingJob job) {
         return job.proposers().map(TaskProposers::proposers).orElse(0);
     }
 
     /** The last check overlaps with nothing. */
     long networkMillis() {
-        long total =
-                setupMillis() + schedule.rounds() * hiddenSetMillis * (TaskScreening.CANDIDATES_PER_TASK + proposers());
+        long total = setupMillis()
+                + schedule.rounds() * hiddenSetMillis * (TaskScreening.CANDIDATES_PER_TASK + proposers(job));
         int done = 0;
         for (SuccessiveHalving.Rung rung : schedule.rungs()) {
             double turns = Math.max(1, (double) busyMachines(rung.trials()) / machines());

@@ -95,7 +95,7 @@ class LanguageTrainingTest {
     @Test
     @Tag("models")
     @Timeout(3_600)
-    void threeSolversTeachSmolLmShakespeareAndPeftLoadsTheAdapter() throws Exception {
+    void theDefaultsTeachSmolLmShakespeareAndPeftLoadsTheAdapter() throws Exception {
         Path text = LanguageReference.shakespeare();
         PythonPeer.interpreter();
         Path tuned = folder.resolve("tuned");
@@ -105,7 +105,7 @@ class LanguageTrainingTest {
 
         System.out.println(result.get("metrics"));
         LanguageReference.assertSameLogits(folder, LanguageReference.smolLm(), tuned);
-        assertThat(result.get("rounds")).allMatch(round -> round.get("accepted").asInt() == 3);
+        assertThat(result.get("rounds")).allMatch(round -> round.get("accepted").asInt() == 1);
         assertThat(result.at("/metrics/loss").asDouble())
                 .isPositive()
                 .isLessThan(result.at("/metrics/baselineLoss").asDouble() - 0.4);

@@ -33,10 +33,19 @@ class SelfPlayAccuracyTest {
     @TempDir
     Path folder;
 
-    private JsonNode train(Path environment, String... options) throws IOException {
+    private JsonNode train(Path environment, int seed, String... options) throws IOException {
         long began = System.nanoTime();
         JsonNode metrics = new TrainRuns(folder)
-                .train("model", "--environment", environment, "--model", LanguageReference.SMOL_LM, List.of(options))
+                .train(
+                        "model-" + seed,
+                        "--environment",
+                        environment,
+                        "--model",
+                        LanguageReference.SMOL_LM,
+                        "--seed",
+                        seed,
+                        "--threads=1",
+                        List.of(options))
                 .get("metrics");
         System.out.println(environment.getFileName() + " " + List.of(options) + ": " + metrics + " in "
                 + (System.nanoTime() - began) / 1_000_000_000 + " s");
@@ -44,9 +53,9 @@ class SelfPlayAccuracyTest {
     }
 
     /** The change in nats per token, on passages from all over the text. */
-    private double lossChange() throws IOException {
+    private double lossChange(int seed) throws IOException {
         String text = Files.readString(LanguageReference.shakespeare());
-        SavedModel saved = ModelFolder.read(folder.resolve("model"));
+        SavedModel saved = ModelFolder.read(folder.resolve("model-" + seed));
         var windows = EncodedExamples.builder(saved.manifest().schema());
         try (var tokenizer = new ChatTokenizer(saved.preprocessing(), Integer.MAX_VALUE)) {
             for (int i = 0; i < WINDOWS; i++) {
@@ -55,7 +64,7 @@ class SelfPlayAccuracyTest {
                         Arrays.copyOf(tokenizer.encode(text.substring(start, start + 1_000), true), WINDOW_TOKENS), 0);
             }
         }
-        TrainableModel model = saved.open(2);
+        TrainableModel model = saved.open(1);
         double before = model.evaluate(model.initial(1), windows.build()).loss();
         double after =
                 model.evaluate(saved.parameters().toArray(), windows.build()).loss();
@@ -64,10 +73,10 @@ class SelfPlayAccuracyTest {
     }
 
     @Test
-    void theMinimumReaches85PercentInThreeRounds() throws IOException {
-        JsonNode metrics = train(MINIMUM);
+    void theMinimumReaches85Percent() throws IOException {
+        JsonNode metrics = train(MINIMUM, 1);
 
-        assertThat(lossChange()).isLessThan(0.5);
+        assertThat(lossChange(1)).isLessThan(0.5);
         assertThat(metrics.get("reward").asDouble()).isGreaterThanOrEqualTo(0.85);
     }
 
@@ -80,10 +89,11 @@ class SelfPlayAccuracyTest {
                 function score(answer, list) return answer:find('^%d%d$') ~= nil and list:find(answer) ~= nil end
                 """);
 
-        JsonNode metrics = train(control, "--rounds=1", "--solvers=1", "--steps=36", "--learning-rate=0.0008");
+        JsonNode metrics = train(control, 1, "--rounds=1", "--solvers=1", "--steps=36", "--learning-rate=0.0008");
 
         TinyGrpo real = TinyGrpo.of(LanguageReference.smolLm(), minimum, TinyGrpo.settings(2, false), 1_024);
-        float[] trained = ModelFolder.read(folder.resolve("model")).parameters().toArray();
+        float[] trained =
+                ModelFolder.read(folder.resolve("model-1")).parameters().toArray();
         double correct =
                 real.model().evaluate(trained, real.data().test().get(0)).metric();
         System.out.println("correct minimum after the control: " + correct);
@@ -92,17 +102,23 @@ class SelfPlayAccuracyTest {
     }
 
     @Test
-    void sortingImproves() throws IOException {
-        assertImproves(train(Path.of("examples/sort.lua"), "--solvers=1", "--group-size=8"));
+    void sortingEarns70PercentAsTheMeanOfThreeSeeds() throws IOException {
+        double sum = 0;
+        for (int seed = 1; seed <= 3; seed++) {
+            JsonNode metrics = train(Path.of("examples/sort.lua"), seed);
+            assertImproves(metrics, seed);
+            sum += metrics.get("reward").asDouble();
+        }
+        assertThat(sum / 3).isGreaterThanOrEqualTo(0.7);
     }
 
     @Test
     void predictingOutputsImproves() throws IOException {
-        assertImproves(train(Path.of("examples/program-output.lua"), "--solvers=1"));
+        assertImproves(train(Path.of("examples/program-output.lua"), 1), 1);
     }
 
-    private void assertImproves(JsonNode metrics) throws IOException {
-        assertThat(lossChange()).isLessThan(0.5);
+    private void assertImproves(JsonNode metrics, int seed) throws IOException {
+        assertThat(lossChange(seed)).isLessThan(0.5);
         assertThat(metrics.get("reward").asDouble())
                 .isGreaterThan(metrics.get("baselineReward").asDouble());
     }

@@ -13,6 +13,7 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /** The family {@code cnn}: a small convolutional network for grey or colour images, trained from scratch. */
 public final class CnnFamily extends CpuFamily {
@@ -58,6 +59,17 @@ public final class CnnFamily extends CpuFamily {
     @Override
     public Hyperparameters scaledDefaults(ModelManifest manifest, long exampleCount, int solvers) {
         return ScaledDefaults.withMomentum(defaults(manifest, exampleCount, solvers), exampleCount, solvers, 20_000);
+    }
+
+    @Override
+    public OptionalInt localSolvers() {
+        return OptionalInt.of(1);
+    }
+
+    /** One solver reaches the loss of three averaged ones in half of their steps. */
+    @Override
+    public Hyperparameters localDefaults(ModelManifest manifest, long exampleCount, int solvers) {
+        return schedule(8, exampleCount, 16, 24, 1_500, 2_000);
     }
 
     @Override

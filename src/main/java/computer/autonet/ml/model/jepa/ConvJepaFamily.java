@@ -10,6 +10,7 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainingException;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /** The family {@code conv-jepa}: a small convolutional encoder that learns by matching masked views of unlabelled images. */
 public final class ConvJepaFamily extends EncoderFamily {
@@ -39,6 +40,17 @@ public final class ConvJepaFamily extends EncoderFamily {
     @Override
     public Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers) {
         return CpuFamily.schedule(8, exampleCount / solvers, 16, 120, 960, 4_000);
+    }
+
+    @Override
+    public OptionalInt localSolvers() {
+        return OptionalInt.of(1);
+    }
+
+    /** One solver's embeddings are as useful as those of three averaged ones after half of their steps. */
+    @Override
+    public Hyperparameters localDefaults(ModelManifest manifest, long exampleCount, int solvers) {
+        return CpuFamily.schedule(8, exampleCount / 2, 16, 180, 1_440, 4_000);
     }
 
     @Override

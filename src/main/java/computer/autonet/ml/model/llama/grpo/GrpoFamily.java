@@ -8,6 +8,7 @@ import computer.autonet.ml.model.llama.DecoderMemory;
 import computer.autonet.ml.model.llama.DecoderShape;
 import computer.autonet.ml.model.llama.DpoFamily;
 import computer.autonet.ml.model.llama.LlamaFamily;
+import computer.autonet.ml.model.llama.LoraAdapter;
 import computer.autonet.ml.model.llama.TreeDecoder;
 import computer.autonet.port.environment.Environment;
 import computer.autonet.port.environment.EnvironmentException;
@@ -25,6 +26,7 @@ import computer.autonet.protocol.learning.Parameters;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
@@ -47,6 +49,8 @@ public final class GrpoFamily extends ReproducibleFamily {
 
     /** The speed that participants assume when they turn a cost into time. */
     private static final long MULTIPLY_ADDS_PER_MILLI = 5_000_000;
+
+    private static final int SHORT_ANSWER_TOKENS = 4;
 
     private final LlamaFamily language = new LlamaFamily();
 
@@ -170,6 +174,22 @@ public final class GrpoFamily extends ReproducibleFamily {
     @Override
     public Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers) {
         return new Hyperparameters(3, 16, 4, 1_200, 1);
+    }
+
+    @Override
+    public OptionalInt localSolvers() {
+        return OptionalInt.of(1);
+    }
+
+    /**
+     * Tasks with short answers are cheap, so they get more steps. Adam moves every adapted layer by about the rate, so an adapter on
+     * more than the default two layers needs a lower one.
+     */
+    @Override
+    public Hyperparameters localDefaults(ModelManifest manifest, long exampleCount, int solvers) {
+        boolean wide = LoraAdapter.of(inner(manifest)).targetModules().size() > 2;
+        int steps = GrpoSettings.of(manifest).answerTokens() <= SHORT_ANSWER_TOKENS ? 32 : 16;
+        return new Hyperparameters(4, steps, 4, wide ? 600 : 1_200, 1);
     }
 
     @Override
