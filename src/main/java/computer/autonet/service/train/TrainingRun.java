@@ -9,7 +9,6 @@ import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.ml.training.GuardedDevice;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.proposal.ProposalRules;
-import computer.autonet.service.local.EmbeddedHost;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.MemberArguments;
 import computer.autonet.terminal.Report;
@@ -63,7 +62,7 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
         Path source = settings.source().orElseThrow();
         boolean estimate = settings.has(TrainOption.ESTIMATE);
         if (!settings.isRemote() && !estimate) {
-            EmbeddedHost.preload();
+            Preloader.start();
             return workflow.embedded(
                     source,
                     JobPlanner.local(
