@@ -21,6 +21,7 @@ import computer.autonet.port.training.TrainingException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
@@ -115,6 +116,18 @@ public final class LlamaFamily extends ReproducibleFamily {
     public Hyperparameters scaledDefaults(ModelManifest manifest, long exampleCount, int solvers) {
         Hyperparameters plain = defaults(manifest, exampleCount, solvers);
         return solvers == 1 ? plain : plain.withEightBitUpdates();
+    }
+
+    @Override
+    public OptionalInt localSolvers() {
+        return OptionalInt.of(1);
+    }
+
+    /** One solver reaches the loss of three averaged ones in two thirds of their steps. Its steps are noisier, so the rate is lower. */
+    @Override
+    public Hyperparameters localDefaults(ModelManifest manifest, long exampleCount, int solvers) {
+        return new Hyperparameters(
+                4, 36, defaults(manifest, exampleCount, solvers).batch(), 3_000, 1);
     }
 
     @Override
