@@ -41,9 +41,12 @@ def git(*arguments: str) -> str:
 
 def texts() -> list[str]:
     data = HOME / os.environ.get("AUTONET_TEST_DATA", "../shared")
+    plays = data / "data/shakespeare/input.txt"
+    if not plays.exists():
+        sys.exit(f"there is no {plays}; see Test data in CONTRIBUTING.md")
     files = git("ls-tree", "--name-only", RELEASE, "docs/").split()
     pages = [f"{RELEASE}:{file}" for file in files if file.endswith(".md")]
-    return [(data / "data/shakespeare/input.txt").read_text(), git("show", *pages)]
+    return [plays.read_text(), git("show", *pages)]
 
 
 def windows(folder: str) -> list[Window]:

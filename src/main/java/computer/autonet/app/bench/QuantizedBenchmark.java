@@ -2,6 +2,7 @@ package computer.autonet.app.bench;
 
 import static computer.autonet.support.JsonMappers.JSON;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.port.training.Quantization;
@@ -16,6 +17,7 @@ import java.util.SortedMap;
 record QuantizedBenchmark(String name, String script, Quantization quantization, List<String> models)
         implements Benchmark {
     private static final String MODEL = "HuggingFaceTB/SmolLM2-1.7B-Instruct";
+    private static final long MAX_SHARD_BYTES = 5L << 30;
 
     /** The start, memory and speed. */
     static QuantizedBenchmark speed(Quantization quantization) {
@@ -45,7 +47,11 @@ record QuantizedBenchmark(String name, String script, Quantization quantization,
         hub.optionalFile(model, ChatTokenizer.CONFIG, 1 << 20);
         Optional<Path> index = hub.optionalFile(model, ModelHub.WEIGHTS + ".index.json", 1 << 20);
         if (index.isPresent()) {
-            JSON.readTree(index.get().toFile()).path("weight_map").forEach(shard -> hub.file(model, shard.asText()));
+            for (JsonNode shard : JSON.readTree(index.get().toFile()).path("weight_map")) {
+                if (hub.optionalFile(model, shard.asText(), MAX_SHARD_BYTES).isEmpty()) {
+                    throw new IOException(model + " lacks " + shard);
+                }
+            }
         } else {
             hub.file(model, ModelHub.WEIGHTS);
         }
