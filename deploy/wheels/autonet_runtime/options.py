@@ -12,6 +12,7 @@ from pathlib import Path
 MAX_HEAP_MEBIBYTES = 30_000
 
 SMALL_FILE_BYTES = 65_536
+SMALL_FILE_LINES = 600
 
 LARGE_HEAP = r"(?i)([3-9]|\d\d+)g|(2[1-9]\d\d|[3-9]\d{3}|\d{5,})m"
 
@@ -46,7 +47,7 @@ class Options:
         if pattern == "@huge-pages":
             return "[madvise]" in _read("/sys/kernel/mm/transparent_hugepage/enabled")
         if pattern == "@small-file":
-            return any(os.path.isfile(word) and os.path.getsize(word) <= SMALL_FILE_BYTES for word in self._words[1:2])
+            return any(map(_is_small, self._words[1:2]))
         return pattern in self.facts if pattern.startswith("@") else fnmatchcase(self._line, pattern + " *")
 
     def _act(self, action: str, values: list[str]) -> None:
@@ -99,6 +100,15 @@ class Options:
         self.flags.append(f"-Xmx{heap}")
         if re.fullmatch(LARGE_HEAP, heap):
             self.facts.add("@large-heap")
+
+
+def _is_small(name: str) -> bool:
+    file = Path(name)
+    try:
+        fits = file.is_file() and file.stat().st_size <= SMALL_FILE_BYTES
+        return fits and file.read_bytes().count(b"\n") <= SMALL_FILE_LINES
+    except OSError:
+        return False
 
 
 def memory_limit() -> int | None:

@@ -92,6 +92,7 @@ class Launchers(unittest.TestCase):
 
     def test_both_leave_out_c2_only_for_a_small_table_with_default_work(self):
         self.write("small table.csv", "x" * 65_536)
+        self.write("long.csv", "x\n" * 601)
         self.write("large.csv", "x" * 65_537)
         for file, flags, tier in [
             ("small table.csv", "--label y", 1),
@@ -101,6 +102,7 @@ class Launchers(unittest.TestCase):
             ("small table.csv", "--label y --rounds=900", 4),
             ("small table.csv", "--text x --label y", 4),
             ("large.csv", "--label y", 4),
+            ("long.csv", "--label y", 4),
             ("missing.csv", "--label y", 4),
         ]:
             for launcher in (self.shell, self.python):

@@ -361,7 +361,7 @@ class LauncherTest {
                         "./autonet train small.csv --label y --search 16",
                         "./autonet train small.csv --label y --model mlp:1024",
                         "JAVA_TOOL_OPTIONS=-Xshare:auto ./autonet train small.csv --label y",
-                        "seq 20000 >large.csv; ./autonet train large.csv --label y",
+                        "seq 601 >large.csv; ./autonet train large.csv --label y",
                         "./autonet status"))
                 .containsExactly("cached", "archived", "archived", "archived", "archived", "archived");
     }

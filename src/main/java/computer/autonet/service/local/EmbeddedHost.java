@@ -1,12 +1,9 @@
 package computer.autonet.service.local;
 
-import computer.autonet.base.Kind;
 import computer.autonet.client.GatewayApi;
-import computer.autonet.codec.KindCodec;
 import computer.autonet.port.file.OptionalLibrary;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.support.DaemonThreads;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -26,21 +23,6 @@ public interface EmbeddedHost extends AutoCloseable {
                 OptionalLibrary.CASSANDRA_DRIVER,
                 OptionalLibrary.MICROMETER);
         return new NodeHost(folder, genesis);
-    }
-
-    /** Builds the codecs of a training's processes on another thread, while the caller reads its data. */
-    static void preload() {
-        DaemonThreads.start(
-                "autonet-preload",
-                () -> List.of(
-                                Kind.ACCOUNT,
-                                Kind.PROJECT,
-                                Kind.COMMITTEE,
-                                Kind.SOLVER,
-                                Kind.COORDINATOR,
-                                Kind.TASK,
-                                Kind.AGGREGATOR)
-                        .forEach(KindCodec::of));
     }
 
     GatewayApi api();
