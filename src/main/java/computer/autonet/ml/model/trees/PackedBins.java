@@ -1,6 +1,7 @@
 package computer.autonet.ml.model.trees;
 
 import computer.autonet.ml.tensor.ParallelLoop;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -10,6 +11,11 @@ import java.util.List;
  */
 final class PackedBins {
     private static final int BLOCK_ROWS = 512;
+    private static final int WORDS_PER_CACHE_LINE = 8;
+
+    /** Fewer do not repay merging the thread's sums. */
+    private static final int MIN_ROWS_PER_THREAD = 8_192;
+
     private static final int CODES = BinnedColumn.MAX_BINS;
 
     private final List<ColumnBundle> bundles;
@@ -18,6 +24,9 @@ final class PackedBins {
 
     /** For each word of a row, the sums of its bundles by code. They are zero between leaves. */
     private final long[][] sums;
+
+    /** The same for each part of a leaf's rows. The first is {@link #sums}. */
+    private final List<long[][]> partSums = new ArrayList<>();
 
     PackedBins(List<BinnedColumn> columns, int rows) {
         bundles = ColumnBundle.of(columns);
@@ -49,26 +58,51 @@ final class PackedBins {
 
     /** Sums the gradients of a range of {@code rows}, for {@link #drainTo}. */
     void sum(long[] gradients, int[] rows, int from, int to, ParallelLoop loop) {
-        loop.run(wordsPerRow, (long) bundles.size() * (to - from), (firstWord, endWord) -> {
-            long[] codes = new long[Math.min(BLOCK_ROWS, to - from)];
-            long[] values = new long[codes.length];
-            for (int start = from; start < to; start += BLOCK_ROWS) {
-                int count = Math.min(BLOCK_ROWS, to - start);
-                for (int i = 0; i < count; i++) {
-                    values[i] = gradients[rows[start + i]];
-                }
-                for (int word = firstWord; word < endWord; word++) {
-                    gather(word, rows, start, count, codes);
-                    add(sums[word], codes, values, count);
-                }
-            }
+        long cost = (long) bundles.size() * (to - from);
+        if (wordsPerRow > WORDS_PER_CACHE_LINE) {
+            loop.run(wordsPerRow, cost, (first, end) -> sum(gradients, rows, from, to, first, end, sums));
+            return;
+        }
+        // Threads that shared the words of short rows would each wait for every row's cache line.
+        int parts = Math.max(1, Math.min(loop.threads(), (to - from) / MIN_ROWS_PER_THREAD));
+        while (partSums.size() < parts) {
+            partSums.add(partSums.isEmpty() ? sums : new long[wordsPerRow][Long.BYTES * CODES]);
+        }
+        loop.runEach(parts, cost, part -> {
+            int start = from + (int) ((long) (to - from) * part / parts);
+            int end = from + (int) ((long) (to - from) * (part + 1) / parts);
+            sum(gradients, rows, start, end, 0, wordsPerRow, partSums.get(part));
         });
+        partSums.subList(1, parts).forEach(this::merge);
+    }
+
+    private void sum(long[] gradients, int[] rows, int from, int to, int firstWord, int endWord, long[][] target) {
+        long[] codes = new long[Math.min(BLOCK_ROWS, to - from)];
+        long[] values = new long[codes.length];
+        for (int start = from; start < to; start += BLOCK_ROWS) {
+            int count = Math.min(BLOCK_ROWS, to - start);
+            gather(gradients, 1, 0, rows, start, count, values);
+            for (int word = firstWord; word < endWord; word++) {
+                gather(words, wordsPerRow, word, rows, start, count, codes);
+                add(target[word], codes, values, count);
+            }
+        }
+    }
+
+    /** Moves another thread's sums to {@link #sums}. */
+    private void merge(long[][] part) {
+        for (int word = 0; word < wordsPerRow; word++) {
+            for (int i = 0; i < part[word].length; i++) {
+                sums[word][i] += part[word][i];
+            }
+            Arrays.fill(part[word], 0);
+        }
     }
 
     /** A loop this short keeps many cache misses in flight at once. */
-    private void gather(int word, int[] rows, int from, int count, long[] target) {
+    private static void gather(long[] table, int width, int column, int[] rows, int from, int count, long[] target) {
         for (int i = 0; i < count; i++) {
-            target[i] = words[rows[from + i] * wordsPerRow + word];
+            target[i] = table[rows[from + i] * width + column];
         }
     }
 

@@ -22,8 +22,13 @@ record TreeDefaults(ExampleSchema schema, long rows) {
     private static final int TINY_ROWS = 500;
     private static final int LARGE_ROWS = 100_000;
 
+    /** Rows times rounds of a lone solver, which bounds the time of tables up to a million rows. */
+    private static final long MAX_ROW_ROUNDS = 10_000_000;
+
+    private static final int MIN_LARGE_ROUNDS = 10;
+
     /** A lone solver's tree chooses its splits on at most about this many rows; more hardly improve them. */
-    private static final long MAX_SAMPLED_ROWS = 350_000;
+    private static final long MAX_SAMPLED_ROWS = 300_000;
 
     private static final int FULL_PENALTY_ROWS_PER_CLASS = 80;
 
@@ -95,9 +100,11 @@ record TreeDefaults(ExampleSchema schema, long rows) {
         if (rows < TINY_ROWS) {
             return schedule(3, Math.min(steps, 64), 100_000);
         }
-        return rows < LARGE_ROWS
-                ? schedule(usual.rounds(), steps, 67_000)
-                : schedule(usual.rounds(), Math.min(steps, 50), 125_000);
+        if (rows < LARGE_ROWS) {
+            return schedule(usual.rounds(), steps, 67_000);
+        }
+        long affordable = Math.max(MIN_LARGE_ROUNDS, MAX_ROW_ROUNDS / rows);
+        return schedule((int) Math.min(usual.rounds(), affordable), Math.min(steps, 50), 150_000);
     }
 
     /** The settings for {@link #localSchedule}. */
@@ -114,7 +121,7 @@ record TreeDefaults(ExampleSchema schema, long rows) {
                 (int) Math.min(usual.rowPercent(), 100 * MAX_SAMPLED_ROWS / shardRows),
                 usual.columnPercent(),
                 usual.randomPercent(),
-                50);
+                25);
     }
 
     private ModelFamily.Hyperparameters schedule(TreeEnsemble.Shape shape, int solvers, int wanted) {
