@@ -69,7 +69,7 @@ public final class TrainingOptions {
             names = "--solvers",
             paramLabel = "N",
             description =
-                    "Solvers that train in each round (default: ${DEFAULT-VALUE}; 1 for train --search on a network).")
+                    "Solvers that train in each round (default: ${DEFAULT-VALUE}; 1 for train --search on a network, and for most local trainings that set no schedule).")
     public int solvers = 3;
 
     @Option(

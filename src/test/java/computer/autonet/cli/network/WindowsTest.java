@@ -133,12 +133,12 @@ class WindowsTest {
     void aKilledTrainingResumesToTheReadmesModelAndPredictsAsOnLinux() throws Exception {
         var train = List.of("train", "penguins.csv", "--label", "species", "--model", "auto", "--out", "model");
         try (Forked first = windows(train)) {
-            first.await("    2 ", SECONDS);
+            first.await("    1 ", SECONDS);
             wine.crash();
         }
         assertThat(onWindows.resolve("model")).doesNotExist();
 
-        assertThat(finish(windows(train), 0)).contains("resuming").containsPattern("saved +model a1fd797f");
+        assertThat(finish(windows(train), 0)).contains("resuming").containsPattern("saved +model dfbe7dc8");
         finish(linux(train), 0);
         var predict = List.of("predict", "model", "penguins.csv", "--out", "model/predictions.csv");
         Files.writeString(onWindows.resolve("model/predictions.csv"), "to be replaced");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the default options reach on real data. One solver with all the data stands for training in one place. */
+/** What the default options reach on real data. They must match three solvers, which is the default on a network. */
 @Tag("models")
 @Timeout(3_600)
 class TrainAccuracyTest {
@@ -59,13 +59,12 @@ class TrainAccuracyTest {
 
     private void requireAccuracy(double minimum, List<Object> arguments) throws IOException {
         var runs = new TrainRuns(folder);
-        double federated =
-                runs.train("federated", arguments).at("/metrics/accuracy").asDouble();
-        double central = runs.train("central", arguments, "--solvers", 1)
+        double local = runs.train("local", arguments).at("/metrics/accuracy").asDouble();
+        double averaged = runs.train("averaged", arguments, "--solvers", 3)
                 .at("/metrics/accuracy")
                 .asDouble();
-        System.out.println("accuracy with three solvers " + federated + ", in one place " + central);
-        assertThat(federated).isGreaterThanOrEqualTo(minimum).isGreaterThanOrEqualTo(central - 0.01);
+        System.out.println("accuracy by default " + local + ", with three solvers " + averaged);
+        assertThat(local).isGreaterThanOrEqualTo(minimum).isGreaterThanOrEqualTo(averaged - 0.01);
     }
 
     @Test

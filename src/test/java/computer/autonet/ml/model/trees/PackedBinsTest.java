@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PackedBinsTest {
-    private static final int ROWS = 20_000;
+    private static final int ROWS = 40_000;
 
     @Test
     void packedBinsGiveTheSameHistogramForEveryWidth() {
