@@ -568,6 +568,7 @@ class ArchitectureTest {
     static final ArchRule language = only(
             "ml.language",
             "port",
+            "base",
             ROOT + "protocol.learning",
             ROOT + "ml.data",
             ROOT + "ml.model",

@@ -78,7 +78,7 @@ final class MarketPredictor implements MarketModel {
             Optional<PredictedPieces.Texts> reader = encoder.filter(
                             present -> preprocessing.containsKey(ModelHub.TOKENIZER))
                     .map(sentences -> new PredictedPieces.Texts(
-                            sentences, () -> sentenceTokenizer(sentences.maxTokens()), normalized, threads));
+                            sentences, () -> sentenceTokenizer(sentences.maxTokens()), normalized));
             return new PredictedPieces(schema, model, parameters, reader).answer(json, maxUnits, cancelled);
         }
         String raw = schema.input() instanceof ExampleSchema.Pixels

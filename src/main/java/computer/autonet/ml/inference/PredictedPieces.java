@@ -6,7 +6,6 @@ import computer.autonet.base.Bytes;
 import computer.autonet.ml.data.text.SentenceTokenizer;
 import computer.autonet.ml.model.FrozenEncoder;
 import computer.autonet.ml.model.bert.SentenceEncoder;
-import computer.autonet.ml.tensor.ParallelLoop;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.training.ExampleSchema;
@@ -26,18 +25,11 @@ import java.util.stream.Stream;
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 record PredictedPieces(ExampleSchema schema, TrainableModel model, float[] parameters, Optional<Texts> texts) {
-    /** Scalar operations for each character. */
-    private static final long TOKENIZING_COST = 500;
-
     /** {@code normalized} says whether the embeddings are scaled to length 1. */
-    record Texts(SentenceEncoder encoder, Supplier<SentenceTokenizer> tokenizer, boolean normalized, int threads) {
+    record Texts(SentenceEncoder encoder, Supplier<SentenceTokenizer> tokenizer, boolean normalized) {
         /** Empty for a text that the encoder cannot read, or whose embedding is not finite. */
         List<Optional<PieceRows.Embedding>> embed(List<String> texts, Runnable checkTime) {
-            SentenceTokenizer reader = tokenizer.get();
-            int[][] ids = new int[texts.size()][];
-            long cost =
-                    TOKENIZING_COST * texts.stream().mapToLong(String::length).sum();
-            new ParallelLoop(threads).runEach(ids.length, cost, i -> ids[i] = reader.encode(texts.get(i)));
+            int[][] ids = encoder.tokenize(texts, tokenizer.get()::encode);
             Iterator<float[]> vectors = encoder.embed(
                             Stream.of(ids).filter(encoder::reads).toList(), normalized, checkTime)
                     .iterator();

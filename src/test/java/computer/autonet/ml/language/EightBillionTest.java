@@ -44,24 +44,26 @@ class EightBillionTest {
     @BeforeAll
     static void writeModel() throws IOException {
         assumeTrue(Files.isReadable(Path.of("/proc/self/status")), "the peak resident memory is read from /proc");
-        assumeTrue(temp.toFile().getUsableSpace() > 14L << 30, "the weights and their cache need 14 GiB of free disk");
+        assumeTrue(
+                temp.toFile().getUsableSpace() > 24L << 30,
+                "the weights and their packed copies need 24 GiB of free disk");
         EightBillion.write(model());
     }
 
-    /** Runs a command as a user with a cache of its own. */
-    private static Forked start(String user, String log, String... arguments) throws IOException {
+    /** A command of a user with a cache of its own. */
+    private static ProcessBuilder command(String user, String... arguments) {
         var builder = new ProcessBuilder(
                 Stream.concat(Stream.of("./autonet"), Stream.of(arguments)).toList());
         builder.environment().put("AUTONET_HEAP", (EightBillion.HEAP_BYTES >> 20) + "m");
         builder.environment().put("XDG_CACHE_HOME", temp.resolve(user).toString());
         builder.environment().remove("AUTONET_MODEL_CACHE_GIB");
-        return Forked.of(builder, temp.resolve(log));
+        return builder;
     }
 
     private static Forked serve(String log, String... flags) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("serve", model().toString(), "--port=0"));
         arguments.addAll(List.of(flags));
-        return start("user", log, arguments.toArray(String[]::new));
+        return Forked.of(command("user", arguments.toArray(String[]::new)), temp.resolve(log));
     }
 
     @Test
@@ -81,6 +83,11 @@ class EightBillionTest {
             assertThat(server.text()).doesNotContain("packing", "hashing");
             EightBillion.assertWithinLimit("the second start", server.pid());
         }
+    }
+
+    @Test
+    void func08ItIsBoughtFromAProvider() throws Exception {
+        new LimitedPurchase(temp, EightBillionTest::command).run("user", model());
     }
 
     @Test

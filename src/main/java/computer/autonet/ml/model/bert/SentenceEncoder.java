@@ -5,6 +5,7 @@ import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.ParallelLoop;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
@@ -16,6 +17,9 @@ import java.util.function.Function;
 
 /** Computes the sentence embeddings of a text encoder. One thread calls it at a time. */
 public final class SentenceEncoder {
+    /** Scalar operations for each character. */
+    private static final long TOKENIZING_COST = 500;
+
     private final PooledEncoder encoder;
     private final Function<String, FloatMatrix> adapters;
     private final int threads;
@@ -81,6 +85,14 @@ public final class SentenceEncoder {
     /** The longest sequence that it embeds. */
     public int maxTokens() {
         return Backbones.maxTokens(encoder.backbone());
+    }
+
+    /** The token ids of each text. Several threads call {@code tokenizer} at once. */
+    public int[][] tokenize(List<String> texts, Function<String, int[]> tokenizer) {
+        int[][] ids = new int[texts.size()][];
+        long cost = TOKENIZING_COST * texts.stream().mapToLong(String::length).sum();
+        new ParallelLoop(threads).runEach(ids.length, cost, i -> ids[i] = tokenizer.apply(texts.get(i)));
+        return ids;
     }
 
     /** Whether the sequence has a token, and none that the model's tokenizer has added beyond its vocabulary. */
