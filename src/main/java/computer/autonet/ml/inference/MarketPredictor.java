@@ -43,7 +43,6 @@ final class MarketPredictor implements MarketModel {
     private final float[] parameters;
     private final Optional<SentenceEncoder> encoder;
     private final boolean normalized;
-    private final int threads;
 
     private @Nullable TextTokenizer tokenizer;
     private @Nullable SentenceTokenizer sentenceTokenizer;
@@ -54,7 +53,6 @@ final class MarketPredictor implements MarketModel {
 
     private MarketPredictor(SavedModel saved, int threads, boolean normalized) {
         this.normalized = normalized;
-        this.threads = threads;
         schema = saved.manifest().schema();
         preprocessing = saved.preprocessing();
         labels = !preprocessing.containsKey(Preprocessing.FILE)
