@@ -33,7 +33,6 @@ import java.util.function.BooleanSupplier;
 /** Answers requests for text. A unit is one token of the prompt or the completion. */
 public final class MarketGenerator implements MarketModel {
     private static final int BYTES_PER_TOKEN = 16;
-    private static final String IDS = "ids";
 
     /** Bounds the memory of a piece's grammars. Rows beyond this {@link ReplyGrammar#size} wait until the earlier ones have ended. */
     private static final long MAX_COMPILED_SIZE = 2_000_000;
@@ -162,13 +161,7 @@ public final class MarketGenerator implements MarketModel {
      */
     private Call expecting(Call call, Optional<Bytes> claimed) {
         return claimed.filter(reply -> call.listsTokens() || listsIds)
-                .map(MarketJson::read)
-                .map(reply -> call.listsTokens()
-                        ? reply.path("tokens").valueStream().map(token -> token.path("id"))
-                        : reply.path(IDS).valueStream())
-                .map(ids -> call.expecting(ids.limit(generator.contextLength())
-                        .mapToInt(id -> id.asInt(-1))
-                        .toArray()))
+                .map(reply -> call.expecting(ClaimedTokens.read(reply, generator.contextLength())))
                 .orElse(call);
     }
 
@@ -265,7 +258,7 @@ public final class MarketGenerator implements MarketModel {
         if (call.listsTokens()) {
             addTokens(result, answer.putArray("tokens"));
         } else if (listsIds) {
-            result.tokens().stream().mapToInt(GeneratedToken::id).forEach(answer.putArray(IDS)::add);
+            result.tokens().stream().mapToInt(GeneratedToken::id).forEach(answer.putArray(ClaimedTokens.IDS)::add);
         }
         return new Output(MarketJson.write(answer), call.prompt().length + completionTokens);
     }
