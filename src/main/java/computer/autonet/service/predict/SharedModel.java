@@ -52,7 +52,9 @@ public final class SharedModel implements AutoCloseable {
             DetailRequest request,
             Consumer<String> progress,
             Consumer<Predictor.Result> results) {
-        Predictor predictor = predictor(new Arithmetic(engine, quantization));
+        // A language model is refused for its input, not for its quantization.
+        boolean generates = LanguageModels.generatesText(saved.manifest());
+        Predictor predictor = predictor(new Arithmetic(engine, generates ? Quantization.NONE : quantization));
         PredictionAnnotator.Pass pass = annotator.start(request);
         pass.note().ifPresent(progress);
         Function<Float, Number> values = predictor.values();

@@ -2,6 +2,7 @@ package computer.autonet.service.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.api.Model;
@@ -110,6 +111,18 @@ class QuantizeOptionTest {
                 .hasMessageContaining("quantize");
         byte[] later = new MarketFunction.Model(rounded.manifest().withSetting("quantize", "int2")).toBytes();
         assertThatThrownBy(() -> MarketFunction.parse(later)).hasMessageContaining("MODEL_UNSUPPORTED");
+    }
+
+    @Test
+    void aQuantizedLanguageModelRefusesATableAsAnExactOneDoes() throws IOException {
+        Path table = Files.writeString(folder.resolve("texts.csv"), "text\nHi\n");
+        try (Model model =
+                Model.loadLanguageModel(TinyLlama.write(folder.resolve("base")).toString(), event -> {})) {
+            Throwable exact = catchThrowable(() -> model.predict(table));
+            assertThatThrownBy(() ->
+                            model.predict(table, PredictOptions.defaults().quantize("int8"), event -> {}, row -> {}))
+                    .hasMessage(exact.getMessage());
+        }
     }
 
     @Test
