@@ -33,6 +33,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -62,12 +63,32 @@ class PieceBuyerTest {
     });
     private static final MarketModel LIE = mapping(row -> Pieces.Row.of(Bytes.EMPTY));
 
+    /** Like a language model with packed weights, it reaches the true answer only if it is given that as the claim. */
+    private static final MarketModel ONE_PASS = new MarketModel() {
+        @Override
+        public Output answer(Bytes request, int maxUnits, BooleanSupplier cancelled) {
+            throw new AssertionError("a check must pass on the claimed answer");
+        }
+
+        @Override
+        public Output recompute(Bytes request, int maxUnits, Bytes claimed, BooleanSupplier cancelled) {
+            Output truth = ECHO.answer(request, maxUnits, cancelled);
+            return truth.bytes().equals(claimed) ? truth : new Output(Bytes.EMPTY, 1);
+        }
+
+        @Override
+        public boolean checksInOnePass() {
+            return true;
+        }
+    };
+
     @TempDir
     Path folder;
 
     private final Map<Hash, MarketModel> providers = new LinkedHashMap<>(Map.of(FIRST, ECHO));
     private final FakeMarket market = new FakeMarket();
     private final List<String> said = new ArrayList<>();
+    private MarketModel checker = ECHO;
     private boolean keepGoing;
     private long share = BatchPolicy.DEFAULT_CHECK;
 
@@ -176,7 +197,7 @@ class PieceBuyerTest {
     private List<String> buy(List<String> inputs, Amount budget) throws IOException {
         try (var rows = new RowSpool();
                 var journal = new BatchJournal(folder.resolve("journal"));
-                var local = new LocalPieces(rows, FORMAT, () -> ECHO)) {
+                var local = new LocalPieces(rows, FORMAT, () -> checker)) {
             inputs.forEach(text -> rows.add(new BatchRow(PieceRows.text(text), 1, 0, Bytes.EMPTY)));
             var policy = new BatchPolicy(
                     budget,
@@ -288,6 +309,38 @@ class PieceBuyerTest {
 
         assertThat(buy(numbers(20), AMPLE)).isEqualTo(numbers(20));
         assertThat(market.challenged).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("cheats")
+    void llama22AOnePassCheckChallengesOnlyTheFalseProvider(MarketModel cheat) throws IOException {
+        checker = ONE_PASS;
+        share = Law.WHOLE;
+        List<Long> falsified = new CopyOnWriteArrayList<>();
+        providers.put(SECOND, (request, units, cancelled) -> {
+            falsified.add(market.requests);
+            return cheat.answer(request, units, cancelled);
+        });
+
+        assertThat(buy(numbers(20), AMPLE)).isEqualTo(numbers(20));
+        assertThat(market.challenged).isNotEmpty().isSubsetOf(falsified);
+    }
+
+    @Test
+    void llama22AOnePassCheckConfirmsErrorsDeclinesAndTheAnswersOfAKilledRun() throws IOException {
+        checker = ONE_PASS;
+        keepGoing = true;
+        share = 0;
+        market.lostRequest = 2;
+        market.lostArrives = true;
+        List<String> inputs = List.of("a", "bad", "c", "d", "e", "f", "declined", "h");
+        assertThatThrownBy(() -> buy(inputs, AMPLE)).hasMessage("killed");
+
+        share = Law.WHOLE;
+        assertThat(buy(inputs, AMPLE))
+                .containsExactly("a", "CONTEXT_EXCEEDED", "c", "d", "e", "f", "INPUT_INVALID", "h");
+        assertThat(market.paid).isEqualTo(7);
+        assertThat(market.challenged).isEmpty();
     }
 
     @ParameterizedTest

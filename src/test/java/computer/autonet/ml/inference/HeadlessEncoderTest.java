@@ -34,4 +34,15 @@ class HeadlessEncoderTest {
             }
         }
     }
+
+    /** A job then applies its own {@code --quantize}. */
+    @Test
+    void func08AQuantizedHeadGivesTheExactEncoder() throws IOException {
+        Path model = TinyHeads.reranker(folder);
+        MarketFunction rounded = BaseFunctions.of(model.toString(), Quantization.INT8, line -> {})
+                .function();
+        var vectors = new EncoderUse(true, true, false);
+
+        assertThat(HeadlessEncoder.select(rounded, vectors)).isEqualTo(function(model, vectors));
+    }
 }
