@@ -76,7 +76,7 @@ def timed(command: Command) -> Cost:
 
 
 def peer(graphs: Path, precision: str, source: Path, target: Path) -> Command:
-    """The command with the setting that is fastest on a twentieth of the rows."""
+    """The command with the setting that is fastest on a quarter of the rows."""
 
     def command(setting: tuple[str, int], rows: Path) -> Command:
         graph = graphs / f"{setting[0]}-{precision}.onnx"
@@ -85,7 +85,7 @@ def peer(graphs: Path, precision: str, source: Path, target: Path) -> Command:
 
     lines = source.read_bytes().splitlines(keepends=True)
     sample = source.with_name("sample.csv")
-    sample.write_bytes(b"".join(lines[: 2 + len(lines) // 20]))
+    sample.write_bytes(b"".join(lines[: 2 + len(lines) // 4]))
     best = min(SETTINGS, key=lambda setting: timed(command(setting, sample)).seconds)
     print(f"ONNX Runtime, {precision}: {best}", file=sys.stderr)
     return command(best, source)
