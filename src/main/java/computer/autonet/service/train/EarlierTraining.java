@@ -65,6 +65,11 @@ record EarlierTraining(JsonNode training) {
         return hasRead(InputRole.DATA, digest) || (isRefitted() && hasRead(InputRole.VALIDATION, digest));
     }
 
+    /** Whether the record shows a split without the larger sets of a local training (LEARN-17). */
+    boolean hasNetworkSplit() {
+        return training.has("data") && !training.at("/data/localSplit").asBoolean();
+    }
+
     private boolean isRefitted() {
         return training.at("/data/options/refit").asBoolean();
     }

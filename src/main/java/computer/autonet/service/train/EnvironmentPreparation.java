@@ -62,9 +62,7 @@ final class EnvironmentPreparation {
      */
     private static JobPlanner withLocalAdapter(JobPlanner planner) {
         TrainSettings settings = planner.settings();
-        return planner.source() == JobPlanner.DefaultsSource.LOCAL
-                        && !settings.has(TrainOption.FROM)
-                        && !settings.has(TrainOption.LORA_TARGETS)
+        return planner.hasLocalDefaults() && !settings.has(TrainOption.FROM) && !settings.has(TrainOption.LORA_TARGETS)
                 ? new JobPlanner(
                         settings.with(TrainOption.LORA_TARGETS, List.of(LoraAdapter.ALL_LINEAR)), planner.source())
                 : planner;

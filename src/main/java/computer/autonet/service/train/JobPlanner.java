@@ -24,9 +24,7 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/**
- * Turns options into a job: its schedule, optimiser and checks. The model's family supplies the defaults.
- */
+/** Turns options into a job: its schedule, optimiser and checks. The model's family supplies the defaults. */
 record JobPlanner(TrainSettings settings, DefaultsSource source) {
     /** Forward multiply-adds of a training that takes about a second. Sampling a shorter one saves nothing worth its risk. */
     private static final double MIN_SAMPLED_COST = 2e9;
@@ -50,7 +48,9 @@ record JobPlanner(TrainSettings settings, DefaultsSource source) {
         UNDECIDED,
         /** The solvers and schedule of a network, on the larger sets of a local training (LEARN-17). */
         LOCAL_SPLIT,
-        /** Those sets, and the {@link LocalDefaults}. The settings then name the solvers. */
+        /** The {@link LocalDefaults} on the sets of a network. The settings then name the solvers. */
+        LOCAL_SCHEDULE,
+        /** The local defaults on the larger sets. */
         LOCAL
     }
 
@@ -75,18 +75,25 @@ record JobPlanner(TrainSettings settings, DefaultsSource source) {
         if (!revision.isAtLeast(ReaderRevision.FIFTH)) {
             return new JobPlanner(settings);
         }
+        // A larger validation set would include rows that the earlier model has learned.
+        boolean keepsSplit = settings.find(TrainOption.FROM)
+                .filter(folder -> EarlierTraining.of(folder).hasNetworkSplit())
+                .isPresent();
         OptionalInt solvers = LocalDefaults.solvers(family, settings);
-        return solvers.isPresent()
-                ? new JobPlanner(settings.with(TrainOption.SOLVERS, solvers.getAsInt()), DefaultsSource.LOCAL)
-                : new JobPlanner(settings, DefaultsSource.LOCAL_SPLIT);
+        if (solvers.isEmpty()) {
+            return new JobPlanner(settings, keepsSplit ? DefaultsSource.NETWORK : DefaultsSource.LOCAL_SPLIT);
+        }
+        return new JobPlanner(
+                settings.with(TrainOption.SOLVERS, solvers.getAsInt()),
+                keepsSplit ? DefaultsSource.LOCAL_SCHEDULE : DefaultsSource.LOCAL);
     }
 
     boolean hasLocalSplit() {
-        return source == DefaultsSource.LOCAL_SPLIT || hasLocalDefaults();
+        return source == DefaultsSource.LOCAL_SPLIT || source == DefaultsSource.LOCAL;
     }
 
-    private boolean hasLocalDefaults() {
-        return source == DefaultsSource.LOCAL;
+    boolean hasLocalDefaults() {
+        return source == DefaultsSource.LOCAL_SCHEDULE || source == DefaultsSource.LOCAL;
     }
 
     int solvers() {
@@ -135,7 +142,7 @@ record JobPlanner(TrainSettings settings, DefaultsSource source) {
             if (!hasLocalDefaults()) {
                 return treeJob(initial, data, scaling, family.defaults(manifest, rows, solvers()));
             }
-            SavedModel start = settings.has(TrainOption.FROM) ? initial : TreesFamily.withLocalSettings(initial, rows);
+            SavedModel start = withTreeSettings(initial, data);
             return treeJob(start, data, scaling, family.localDefaults(start.manifest(), rows, solvers()));
         }
         long examples = data.trainingCount() / roundsPerPass(data);
@@ -157,6 +164,13 @@ record JobPlanner(TrainSettings settings, DefaultsSource source) {
                 !settings.has(TrainOption.LEARNING_RATE)
                         ? fitted(scaled, plain, data)
                         : plain.withOptimization(standard));
+    }
+
+    /** New trees get the settings that suit the schedule. */
+    SavedModel withTreeSettings(SavedModel trees, ImportedData data) {
+        return hasLocalDefaults() && !settings.has(TrainOption.FROM)
+                ? TreesFamily.withLocalSettings(trees, data.trainingCount())
+                : trees;
     }
 
     /** Another batch size keeps the examples per round, and the rounds reach every shard. */

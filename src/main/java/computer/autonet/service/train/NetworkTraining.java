@@ -173,24 +173,32 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                 settings.find(TrainOption.WORKER_SPEED));
     }
 
-    /** The time of the command without a network, where its family may have other defaults. */
-    private long localMillis(TrainingOrder onNetwork, MachineSpeed speed) {
+    /** The order of the same command without a network. The data is read again only if that order may differ. */
+    private TrainingOrder localOrder(TrainingOrder onNetwork, TrainSettings networkSettings) {
         TrainingJob remote = onNetwork.first();
-        JobPlanner planner = JobPlanner.local(settings);
-        ModelFamily family = ModelFamily.named(remote.initial().manifest().family());
-        if (planner.forFamily(family, workflow.importer().options().revision()).source()
-                != JobPlanner.DefaultsSource.LOCAL) {
-            return TrainingEstimate.localMillis(onNetwork, speed);
-        }
-        TrainingOrder local = new TrainWorkflow(
-                        TrainingListener.NONE, workflow.importer(), workflow.trainer(), workflow.locations())
-                .prepare(data, planner, JobPlanner.Scaling.ON)
-                .order();
-        // A step of trees reads a whole shard, whose size may differ.
-        boolean sameStep = !remote.growsTrees()
-                && local.first().plan().batch() == remote.plan().batch();
-        return TrainingEstimate.localMillis(
-                local, sameStep ? speed : MachineSpeed.measure(local.first(), workflow.trainer()));
+        JobPlanner planner = JobPlanner.local(encoderChoice().settle(EmbeddedNetwork::defaultLaw));
+        JobPlanner decided = planner.forFamily(
+                ModelFamily.named(remote.initial().manifest().family()),
+                workflow.importer().options().revision());
+        boolean mayHaveLargerShards =
+                remote.growsTrees() && remote.data().shards().size() > 1 && decided.solvers() == 1;
+        boolean differs = decided.hasLocalDefaults()
+                || mayHaveLargerShards
+                || decided.solvers() != remote.solvers()
+                || remote.mode() == TrainingJob.Mode.PLAIN
+                || !planner.settings().find(TrainOption.MODEL).equals(networkSettings.find(TrainOption.MODEL));
+        return differs
+                ? new TrainWorkflow(TrainingListener.NONE, workflow.importer(), workflow.trainer(), workflow.locations())
+                        .prepare(data, planner, JobPlanner.Scaling.ON)
+                        .order()
+                : onNetwork;
+    }
+
+    /** A step of trees reads a whole shard, and any other step a batch. */
+    private static boolean hasSameStep(TrainingJob one, TrainingJob other) {
+        return one.initial().manifest().equals(other.initial().manifest())
+                && one.plan().batch() == other.plan().batch()
+                && (!one.growsTrees() || one.shardSize() == other.shardSize());
     }
 
     /** Only reads from the network. Without one, it assumes default protocol parameters and enough workers. */
@@ -217,7 +225,11 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                 session.map(network -> KnownWorkers.on(network, law, known -> false))
                         .orElse(KnownWorkers.NONE),
                 law);
-        return new TrainingEstimate(quote, speed, localMillis(order, speed))
+        TrainingOrder local = localOrder(order, planner.settings());
+        MachineSpeed localSpeed = hasSameStep(local.first(), order.first())
+                ? speed
+                : MachineSpeed.measure(local.first(), workflow.trainer());
+        return new TrainingEstimate(quote, speed, local, localSpeed)
                 .report(
                         workflow.listener(),
                         settings.has(TrainOption.BUDGET),

@@ -72,6 +72,7 @@ final class SearchSpace {
         TrainingPlan usual = standard.plan();
         List<SavedModel> models = new ArrayList<>(List.of(standard.initial()));
         variants.stream()
+                .map(model -> planner.withTreeSettings(model, standard.data()))
                 .map(model -> new BoostingSchedule(model, standard.solvers(), usual.steps()))
                 .filter(schedule -> schedule.maxRounds() >= standard.rounds())
                 .forEach(schedule -> models.add(schedule.withRoomFor(standard.rounds())));

@@ -37,22 +37,25 @@ final class TrainingEstimate {
 
     private final long uploadBytes;
 
+    /** What the command trains without a network. */
+    private final TrainingOrder local;
+
     private final long localMillis;
 
     /** For a command that trains the same job on this machine as on a network. */
     TrainingEstimate(TrainingQuote quote, MachineSpeed speed) {
-        this(quote, speed, localMillis(quote.order(), speed));
+        this(quote, speed, quote.order(), speed);
     }
 
-    /** @param localMillis the time of the job that the command trains on this machine */
-    TrainingEstimate(TrainingQuote quote, MachineSpeed speed, long localMillis) {
+    TrainingEstimate(TrainingQuote quote, MachineSpeed speed, TrainingOrder local, MachineSpeed localSpeed) {
         this.quote = quote;
         this.job = quote.order().first();
         this.schedule = quote.order().schedule();
         this.round = roundWork(job, speed);
         this.embeddingMillis = embeddingMillis(job, speed);
         this.hiddenSetMillis = hiddenSetMillis(job, speed);
-        this.localMillis = localMillis;
+        this.local = local;
+        this.localMillis = localMillis(local, localSpeed);
         var bytes = new AtomicLong(job.data().validation().toBytes().length);
         job.data().shards().forEach(shard -> bytes.addAndGet(shard.toBytes().length));
         quote.order().forEachModelBlob((model, blob) -> bytes.addAndGet(blob.length));
@@ -205,6 +208,12 @@ final class TrainingEstimate {
         long updates = (long) schedule.totalRounds() * job.solvers();
         Amount pay = quote.draft(job).updatePay(quote.law());
         listener.line("local      about %s on this machine, free of charge", duration(localMillis()));
+        boolean sameJob = local.fingerprint().equals(quote.order().fingerprint());
+        if (!sameJob) {
+            listener.line(
+                    "           with %s; the other lines describe a network, with %s",
+                    describe(local.first()), describe(job));
+        }
         oneSolverMillis()
                 .ifPresent(millis -> listener.line(
                         "one solver about %s here for a similar loss, with %.1f times the steps at the same --batch (a ratio from SmolLM2-135M on short windows); a larger batch can be faster",
@@ -222,7 +231,9 @@ final class TrainingEstimate {
                 hasBudget ? "" : "; this is an example, and --budget sets the price");
         if (job.mode() != TrainingJob.Mode.PLAIN
                 && job.bestRound().filter(best -> best.patience() > 0).isPresent()) {
-            listener.note("these figures are for all %d rounds; training may stop sooner", job.rounds());
+            listener.note(
+                    "these figures are for all %s; training may stop sooner",
+                    sameJob ? job.rounds() + " rounds" : "rounds");
         }
         quote.reportProposerPay(listener);
         quote.reportReserve(listener);
@@ -253,6 +264,11 @@ final class TrainingEstimate {
                 .with("network gains", networkGains())
                 .with("advice", advice())
                 .with("refusal", refusal.map(UserError::getMessage));
+    }
+
+    private static String describe(TrainingJob job) {
+        return Report.count(job.solvers(), "solver") + " and " + Report.count(job.rounds(), "round") + " of "
+                + Report.count(job.plan().steps(), "step");
     }
 
     static String duration(long millis) {

@@ -7,11 +7,14 @@ import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.training.DispatchingTrainer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LocalDefaultsTest {
@@ -69,5 +72,20 @@ class LocalDefaultsTest {
                 .order();
 
         assertThat(found.first().solvers()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--model=auto, 1 solver and 3 rounds of 64 steps, 3 solvers and 8 rounds of 25 steps",
+        "--search=2 --rounds=2 --steps=5, 3 solvers and 2 rounds of 5 steps, 1 solver and 2 rounds of 5 steps"
+    })
+    @Tag("integration")
+    void anEstimateTimesAndNamesTheJobThatWouldRunHere(String flags, String here, String onNetwork) throws Exception {
+        List<String> lines = new ArrayList<>();
+        String command = TrainRuns.PENGUINS + " --label=species --estimate " + flags;
+
+        new TrainingRun(ParsedFlags.of(command.split(" ", -1)), lines::add).run();
+
+        assertThat(lines).anyMatch(line -> line.contains("with " + here + ";") && line.endsWith(onNetwork));
     }
 }
