@@ -29,6 +29,9 @@ RETRY_SECONDS = 3600
 # These lambdas would keep picocli out of the archive, and crash JDK 17.
 UNFIT_LAMBDAS = rb"(?m)^@lambda-proxy .*(picocli|corretto).*\n"
 
+# Cached adapters are machine code for this processor, and would crash another that shares the home folder.
+PORTABLE = ("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching")
+
 
 class ClassArchive:
     """One folder in the user's cache for each installation. Without a usable cache, commands only start slower."""
@@ -45,7 +48,9 @@ class ClassArchive:
         with suppress(OSError):
             if self._folder and "@aot-cache" in facts and not has_options and (self._folder / "train.aot").is_file():
                 file = self._folder / "train.aot"
-                return [f"-XX:AOTCache={file}", "-Xlog:disable", "-Xlog:all=error,aot*=off,cds*=off:stderr"]
+                quiet = ["-Xlog:disable", "-Xlog:all=error,aot*=off,cds*=off:stderr"]
+                # The JVM would crash on a damaged cache that it did not verify.
+                return [f"-XX:AOTCache={file}", "-XX:+VerifySharedSpaces", *quiet]
             if self._folder and (self._folder / "classes.jsa").is_file():
                 file = self._folder / "classes.jsa"
                 return [f"-XX:SharedArchiveFile={file}", "-Xlog:disable", "-Xlog:all=error:stderr"]
@@ -113,8 +118,9 @@ def _write(command_pid: int) -> None:
     _publish("new.jsa", "classes.jsa")
     if "@java25" in jvm.options.facts:
         try:
-            java("-XX:TieredStopAtLevel=1", "-XX:AOTMode=record", "-XX:AOTConfiguration=new.log", WARMUP, "--only-train")
-            java("-XX:AOTMode=create", "-XX:AOTConfiguration=new.log", "-XX:AOTCache=new.aot")
+            both = (*PORTABLE, "-XX:AOTConfiguration=new.log")
+            java(*both, "-XX:TieredStopAtLevel=1", "-XX:AOTMode=record", WARMUP, "--only-train")
+            java(*both, "-XX:AOTMode=create", "-XX:AOTCache=new.aot")
             _publish("new.aot", "train.aot")
         finally:
             for name in ("new.log", "new.aot"):

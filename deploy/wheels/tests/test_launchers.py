@@ -23,7 +23,7 @@ for word; do
   case $word in
     -XX:DumpLoadedClassList=classes.txt) echo rehearsed >classes.txt ;;
     -XX:SharedArchiveFile=new.jsa) cp classes.txt new.jsa ;;
-    -XX:AOTCache=new.aot) echo cached >new.aot ;;
+    -XX:AOTCache=new.aot) echo "$@" >new.aot ;;
   esac
 done
 printf '%s\\n' "$@"
@@ -226,6 +226,9 @@ class Launchers(unittest.TestCase):
         while not list(self.root.glob(".cache/autonet/classes/*/train.aot")) and time.monotonic() < deadline:
             time.sleep(0.05)
         self.assertEqual(archives(*train), ["train.aot"])
+        created_with = next(self.root.glob(".cache/autonet/classes/*/train.aot")).read_text()
+        self.assertIn("-XX:-AOTAdapterCaching", created_with)
+        self.assertIn("-XX:+VerifySharedSpaces", self.start(*self.python, *train, status=0, AUTONET_CLASS_ARCHIVE=""))
         self.assertEqual(archives(*train, JAVA_TOOL_OPTIONS="-Xshare:auto"), ["classes.jsa"])
         self.assertEqual(archives("status"), ["classes.jsa"])
 

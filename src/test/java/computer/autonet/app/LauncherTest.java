@@ -315,6 +315,7 @@ class LauncherTest {
                 Files.createDirectories(checkout.resolve("deploy/image")).resolve("classes.txt"), "java/util/List\n");
         script("bin/sleep", QUICK_SLEEP);
         script("jdk/bin/java", """
+                echo "$*" >>"${0%/*}/calls"
                 for word; do
                   case $word in
                     -XX:DumpLoadedClassList=*) echo java/lang/Object >"${word#*=}" ;;
@@ -371,6 +372,21 @@ class LauncherTest {
         Files.createFile(checkout.resolve("disk-full"));
         assertThat(onJava25WithASmallTable("./autonet train small.csv --label y", "find target -name '*.aot*'"))
                 .containsExactly("archived");
+    }
+
+    @Test
+    void theAotCacheHoldsNoMachineCodeAndIsVerifiedBeforeUse() throws Exception {
+        assertThat(onJava25WithASmallTable(
+                        "./autonet train small.csv --label y",
+                        "grep AOTMode=create jdk/bin/calls | grep -c -e -XX:-AOTAdapterCaching",
+                        "grep app.Main jdk/bin/calls | grep AOTCache | grep -c -e -XX:+VerifySharedSpaces"))
+                .containsExactly("cached", "1", "1");
+    }
+
+    @Test
+    void aDiskThatFillsUpWhileClassesAreArchivedStopsNoCommand() throws Exception {
+        script("bin/sed", "case $1 in *lambda-proxy*) exit 4 ;; esac", "command -p sed \"$@\"");
+        assertThat(withClassList("./autonet --version; echo $?")).containsExactly("plain", "7");
     }
 
     @Test
