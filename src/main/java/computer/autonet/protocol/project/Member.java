@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param earned paid to it so far, after the network fee
  * @param charged taken from its stake so far
  * @param unconfirmed how many of its slashes its account has not confirmed (PROJ-31)
- * @param upgraded whether it has returned under rules version 6 to a project from before it (STAKE-12)
+ * @param upgraded whether, under rules version 6, it has joined or returned to a project from before it (STAKE-12)
  */
 public record Member(
         Hash owner,

@@ -107,10 +107,18 @@ record ProjectHandler(ProjectState.Founded state, Context context)
                 stake.lock(),
                 free,
                 stake.untilMillis()));
+        recordUpgrade(progress, key);
         if (state.stage() instanceof Stage.Gathering) {
             progress.openAttempt();
         }
         return progress.accepted();
+    }
+
+    /** STAKE-12: only a program that reads the present law joins or returns. */
+    private void recordUpgrade(ProjectTransition progress, MemberKey key) {
+        if (MissedWork.mayBeOutdated(progress.state(), key, context.law())) {
+            progress.record(new ProjectEvent.Upgraded(key));
+        }
     }
 
     /** PROJ-26, STAKE-04. */
@@ -173,8 +181,8 @@ record ProjectHandler(ProjectState.Founded state, Context context)
         }
         var progress = progress();
         progress.record(new ProjectEvent.Attending(key, command.present()));
-        if (command.present() && MissedWork.mayBeOutdated(state, key, context.law())) {
-            progress.record(new ProjectEvent.Upgraded(key));
+        if (command.present()) {
+            recordUpgrade(progress, key);
         }
         if (command.present() && state.stage() instanceof Stage.Gathering) {
             progress.openAttempt();

@@ -131,6 +131,15 @@ class ProjectFeeTest {
         assertThat(project.charged()).containsOnly(outdated.key);
     }
 
+    @Test
+    void stake12AMemberThatJoinsAfterTheEnactmentHasNoFreeAbsence() {
+        ScriptedProject project = cheapProject(OLD);
+        Enactment.of(project.world, project.owner, Parameter.RULES_VERSION, 6);
+
+        assertThat(firstFine(project)).isPositive();
+        assertThat(project.state().jurorFees()).isEmpty();
+    }
+
     @ParameterizedTest
     @EnumSource(Role.class)
     void stake10NoRoleRisksMoreThanTenRewardsOrTheSilenceCharge(Role role) {
