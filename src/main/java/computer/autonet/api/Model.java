@@ -5,6 +5,7 @@ import static computer.autonet.api.AutonetException.guard;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.dataset.LearningTask;
 import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.folder.EarlierRefit;
 import computer.autonet.ml.data.folder.MergedFolder;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.language.LanguageModels;
@@ -39,8 +40,11 @@ public final class Model implements AutoCloseable {
     private final String hash;
     private final LearningTask task;
     private final List<String> classes;
+    private final boolean narrowIntervals;
 
-    private Model(SavedModel saved, Optional<byte[]> statistics) {
+    /** @param folder empty for a language model that was loaded by name */
+    private Model(SavedModel saved, Optional<Path> folder) {
+        Optional<byte[]> statistics = folder.flatMap(source -> ModelFolder.extra(source, ModelStatistics.FILE));
         shared = new SharedModel(saved, statistics.flatMap(content -> ModelStatistics.parse(content, saved)));
         manifest = saved.manifest();
         hash = saved.id().toString();
@@ -48,6 +52,9 @@ public final class Model implements AutoCloseable {
         classes = task == LearningTask.GENERATION
                 ? List.of()
                 : List.copyOf(ModelFiles.installed().labels(manifest, saved.preprocessing()));
+        narrowIntervals = task.isRegression()
+                && statistics.isPresent()
+                && folder.filter(EarlierRefit::isRecordedIn).isPresent();
     }
 
     /**
@@ -55,7 +62,7 @@ public final class Model implements AutoCloseable {
      * 128 MiB are read on first use, so their folder must stay.
      */
     public static Model load(Path folder) {
-        return guard(() -> new Model(ModelFolder.read(folder), ModelFolder.extra(folder, ModelStatistics.FILE)));
+        return guard(() -> new Model(ModelFolder.read(folder), Optional.of(folder)));
     }
 
     /** Like {@link #load}, but also takes a Hugging Face language model: its folder, or OWNER/NAME to download it. */
@@ -128,6 +135,9 @@ public final class Model implements AutoCloseable {
         guard(Executors.callable(() -> {
             ModelFiles.InputFile file = options.file(input);
             Predictor.requireKeepable(file.keep(), readsImages());
+            if (narrowIntervals && options.details().interval().isPresent()) {
+                lines(progress).accept(EarlierRefit.WARNING);
+            }
             try (var scope = phases(progress)) {
                 shared.predict(
                         options.computeEngine(),

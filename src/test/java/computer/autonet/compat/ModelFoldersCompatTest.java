@@ -6,8 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.api.Autonet;
+import computer.autonet.api.Model;
+import computer.autonet.api.PredictOptions;
+import computer.autonet.api.Progress;
 import computer.autonet.api.VerifyOptions;
 import computer.autonet.codec.GenesisCodec;
+import computer.autonet.ml.data.folder.ModelStatement;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Printed;
 import java.io.IOException;
@@ -133,6 +137,31 @@ class ModelFoldersCompatTest {
                                 event -> {})
                         .problem())
                 .isEmpty();
+    }
+
+    @Test
+    void onlyTheIntervalsOfAModelThatRelease05RefittedGetAWarning() throws Exception {
+        Released.V0_5.unpack("models", folder);
+        PredictOptions interval = PredictOptions.defaults().interval(80);
+
+        assertThat(warnings("counts", "new-visits.csv", interval)).contains("too narrow");
+        assertThat(warnings("counts", "new-visits.csv", PredictOptions.defaults()))
+                .doesNotContain("too narrow");
+        assertThat(warnings("amounts", "new-costs.csv", interval)).doesNotContain("too narrow");
+
+        Files.writeString(folder.resolve("counts").resolve(ModelStatement.FILE), "damaged");
+        assertThat(warnings("counts", "new-visits.csv", interval)).doesNotContain("too narrow");
+    }
+
+    private String warnings(String name, String input, PredictOptions options) {
+        List<Progress> events = new ArrayList<>();
+        try (Model model = Model.load(folder.resolve(name))) {
+            model.predict(folder.resolve(input), options, events::add, prediction -> {});
+        }
+        return events.stream()
+                .filter(Progress.Warning.class::isInstance)
+                .toList()
+                .toString();
     }
 
     /** Runs a recorded command, whose paths are relative to the unpacked archive. */

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
 import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.folder.EarlierRefit;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.testkit.LocalModels;
@@ -163,6 +164,7 @@ class PredictionDetailsTest {
                     assertThat(Math.exp(sum(row))).isCloseTo(row.get("value").asDouble(), within(1e-4));
                     assertThat(row.get("low").asDouble()).isNotNegative();
                 });
+        assertThat(EarlierRefit.isRecordedIn(model)).isFalse();
         new TrainRuns(temp).assertReproduced("model", data());
     }
 
