@@ -25,7 +25,8 @@ record TimelyReasons(Duration limit) {
 
     /** What to tell the operator when {@code oneToken} has answered. */
     String cause() {
-        return "the model gave no reason within " + limit.toSeconds() + " s; raise --patience, or use a faster server";
+        return "the model gave no reason within " + limit.toSeconds()
+                + " s; use a faster server, or raise --patience unless the vote was nearly due";
     }
 
     /** A model that cannot rule by one token gets all the time that it needs for its reason. */
