@@ -23,8 +23,8 @@ import java.util.zip.CRC32C;
 
 /**
  * A file in the {@link ModelCache} that can be computed again (LLAMA-11). It has a table of lengths and CRC-32C checksums, and then
- * their sections. It appears by a rename and never changes, so processes share it without locks. It is not synced, because the
- * checksums reveal what a crash has lost.
+ * their sections. It appears by a rename and never changes, so processes share it without locks. The checksums reveal what a
+ * crash has lost.
  *
  * @param key a hash of everything that the content depends on
  */
@@ -63,11 +63,24 @@ public record DerivedFile(ModelCache cache, Hash key) {
 
     /** Does nothing if the cache has no room or cannot be written. */
     public void write(List<Content> sections) {
-        write("caching the weights", sections);
+        write("caching the weights", sections, draft -> {});
     }
 
-    /** The same, for sections whose pieces take long to compute. A file that another process has finished meanwhile is kept. */
-    public void write(String activity, List<Content> sections) {
+    /**
+     * The same for a file that will be {@linkplain Sections#map mapped}, which is synced first. Otherwise a disk that reports an error
+     * late could lose pages that were verified in memory, and the mapping would later read other bytes.
+     */
+    public void writeForMapping(String activity, List<Content> sections) {
+        write(activity, sections, draft -> draft.force(false));
+    }
+
+    /** The last step on a complete draft. */
+    interface Sync {
+        void run(FileChannel draft) throws IOException;
+    }
+
+    /** A file that another process has finished meanwhile is kept. */
+    void write(String activity, List<Content> sections, Sync sync) {
         long size = aligned((long) ENTRY_BYTES * sections.size())
                 + sections.stream()
                         .mapToLong(section -> aligned(section.length))
@@ -81,7 +94,7 @@ public record DerivedFile(ModelCache cache, Hash key) {
             // Ctrl-C runs no finally block.
             draft.toFile().deleteOnExit();
             try {
-                writeDraft(draft, activity, sections, size);
+                writeDraft(draft, activity, sections, size, sync);
                 if (replaces || !Files.exists(path())) {
                     Renames.move(draft, path(), StandardCopyOption.ATOMIC_MOVE);
                 }
@@ -106,7 +119,8 @@ public record DerivedFile(ModelCache cache, Hash key) {
         }
     }
 
-    private void writeDraft(Path draft, String activity, List<Content> sections, long size) throws IOException {
+    private void writeDraft(Path draft, String activity, List<Content> sections, long size, Sync sync)
+            throws IOException {
         try (var out = FileChannel.open(
                         draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SPARSE);
                 var meter = ProgressMeter.start(activity, size, ProgressMeter.BYTES)) {
@@ -127,6 +141,7 @@ public record DerivedFile(ModelCache cache, Hash key) {
                 table.putLong(section.length).putInt((int) checksum.getValue());
             }
             writeFully(out.position(0), table.flip());
+            sync.run(out);
         }
     }
 

@@ -112,6 +112,20 @@ class DerivedFileTest {
     }
 
     @Test
+    void aCompleteDraftThatTheDiskThenRefusesIsNeverRead() {
+        List<DerivedFile.Content> sections = List.of(DerivedFile.Content.of(StandardCharsets.UTF_8.encode("first")));
+
+        file("a").write("packing", sections, draft -> {
+            assertThat(path("a")).doesNotExist();
+            throw new IOException("No space left on device");
+        });
+        assertThat(folder).isEmptyDirectory();
+
+        file("a").writeForMapping("packing", sections);
+        assertThat(file("a").read(1, found -> found.map(0))).contains(StandardCharsets.UTF_8.encode("first"));
+    }
+
+    @Test
     void aFailedWriteAndAnUnusableOrSmallCacheLeaveNothing() throws IOException {
         file("a").write(List.of(new DerivedFile.Content(9, 1, piece -> {
             throw new UncheckedIOException(new IOException("No space left on device"));

@@ -70,7 +70,7 @@ record WeightCache(ModelCache files, BlobOrigin origin, long minBytes) {
         return DecoderWeights.quantized(
                 tensors,
                 file.flatMap(found -> map(found, tensors.size(), loop).or(() -> {
-                            found.write(PACKING, packing.get());
+                            found.writeForMapping(PACKING, packing.get());
                             return map(found, tensors.size(), loop);
                         }))
                         .orElseGet(() -> inMemory(packing.get())));
