@@ -14,14 +14,19 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Reports a lack of disk space for a language model before its weights are downloaded (LLAMA-11). */
-record DiskRoom(ModelHub hub, ModelCache cache, ToLongFunction<File> freeBytes) {
+/**
+ * Reports a lack of disk space for a language model before its weights are downloaded (LLAMA-11).
+ *
+ * @param heapBytes also the JVM's limit for quantized weights that are not mapped from the cache
+ */
+record DiskRoom(ModelHub hub, ModelCache cache, ToLongFunction<File> freeBytes, long heapBytes) {
     /** Some file systems report no size. */
     static DiskRoom ofUser(ModelHub hub) {
         return new DiskRoom(
                 hub,
                 ModelCache.ofUser(),
-                folder -> folder.getTotalSpace() == 0 ? Long.MAX_VALUE : folder.getUsableSpace());
+                folder -> folder.getTotalSpace() == 0 ? Long.MAX_VALUE : folder.getUsableSpace(),
+                Runtime.getRuntime().maxMemory());
     }
 
     /** Throws if the download cannot fit, and warns if the quantized weights cannot be cached afterwards. */
@@ -44,8 +49,11 @@ record DiskRoom(ModelHub hub, ModelCache cache, ToLongFunction<File> freeBytes) 
         }
         long packed = DecoderMemory.quantizedBytes(model.shape(), planned);
         if (!cache.couldHold(packed, model.folder(), missing)) {
+            String result = packed < heapBytes
+                    ? "so every start will pack them again"
+                    : "and they exceed the heap, so the model will not start";
             hub.note("warning: after the download, " + cache.folder() + " has no room for " + (packed >> 20)
-                    + " MiB of quantized weights, so every start will pack them again; free some space, raise"
+                    + " MiB of quantized weights, " + result + "; free some space, raise"
                     + " AUTONET_MODEL_CACHE_GIB, or set XDG_CACHE_HOME to a folder on another disk");
         }
     }

@@ -23,15 +23,20 @@ class DiskRoomTest {
     @TempDir
     Path temp;
 
-    /** With a cache that is too small for anything. */
     private void check(Quantization planned, long freeBytes) throws IOException {
+        check(planned, freeBytes, 1 << 30);
+    }
+
+    /** With a cache that is too small for anything. */
+    private void check(Quantization planned, long freeBytes, long heapBytes) throws IOException {
         Path config = TinyLlama.write(temp.resolve("published")).resolve(ModelHub.CONFIG);
         var model = new PretrainedDecoder(
                 Files.createDirectories(temp.resolve("download")),
                 "org/tiny",
                 LlamaConfig.read(config).shape());
         var hub = new ModelHub(Map.of("HF_HOME", temp.toString(), "HF_HUB_OFFLINE", "1"), notes::add);
-        new DiskRoom(hub, new ModelCache(temp.resolve("cache"), 1), folder -> freeBytes).check(model, planned);
+        new DiskRoom(hub, new ModelCache(temp.resolve("cache"), 1), folder -> freeBytes, heapBytes)
+                .check(model, planned);
     }
 
     @Test
@@ -54,5 +59,12 @@ class DiskRoomTest {
         check(Quantization.INT4, 0);
 
         assertThat(notes).singleElement().asString().contains("every start will pack them again");
+    }
+
+    @Test
+    void weightsThatFitNeitherTheCacheNorTheHeapAreAnnouncedAsUnusable() throws IOException {
+        check(Quantization.INT4, 1 << 20, 1_000);
+
+        assertThat(notes).singleElement().asString().contains("the model will not start");
     }
 }
