@@ -31,6 +31,16 @@ public final class LocalVoteReplayer implements VoteReplayer {
     private static final String LIMITS = "A replay shows that a vote is the model's, not that it is right."
             + " Anybody can run the same model, so an owner can try wordings until the judge agrees.";
 
+    private final LocalModel.Opener models;
+
+    public LocalVoteReplayer() {
+        this(LocalModel::open);
+    }
+
+    public LocalVoteReplayer(LocalModel.Opener models) {
+        this.models = models;
+    }
+
     @Override
     public boolean replay(Request request, Report report, Consumer<String> progress) {
         List<Vote> replayable = request.votes().stream()
@@ -82,7 +92,7 @@ public final class LocalVoteReplayer implements VoteReplayer {
     }
 
     /** A judge may name a wrong model or none, so each vote is tried with every model that the trial names. */
-    private static Map<Vote, Result> replayAll(Request request, List<Vote> votes, Consumer<String> progress) {
+    private Map<Vote, Result> replayAll(Request request, List<Vote> votes, Consumer<String> progress) {
         Map<Vote, Result> results = new HashMap<>();
         List<Vote> open = new ArrayList<>(votes);
         for (String name : request.model().map(List::of).orElseGet(() -> namedModels(votes))) {
@@ -94,18 +104,23 @@ public final class LocalVoteReplayer implements VoteReplayer {
                 throw failure.get();
             }
             if (!failure.get().code().equals(DataException.Reason.MODEL_NOT_FOUND.name())) {
-                Result result =
-                        notReplayed(name + " cannot be run: " + failure.get().getMessage());
-                open.forEach(vote -> results.put(vote, result));
+                open.forEach(vote -> results.put(vote, cannotRun(name, failure.get())));
             }
         }
         return results;
     }
 
-    /** Only the hash of an enlistment tells its quantization. Removes the votes that it replays, and returns the first failure. */
-    private static Optional<CodedException> replayInEachQuantization(
+    private static Result cannotRun(String name, CodedException failure) {
+        return notReplayed(name + " cannot be run: " + failure.getMessage());
+    }
+
+    /**
+     * Only the hash of an enlistment tells its quantization. Removes the votes that it replays, and returns the first failure. If only
+     * the smaller weights fit in memory, that is no failure, but a note on the votes that may need the larger ones.
+     */
+    private Optional<CodedException> replayInEachQuantization(
             Request request, String name, List<Vote> open, Map<Vote, Result> results, Consumer<String> progress) {
-        LocalModel.Opener opener = request.model().isPresent() ? LocalModel::open : withoutDownloads(LocalModel::open);
+        LocalModel.Opener opener = request.model().isPresent() ? models : withoutDownloads(models);
         List<CodedException> failures = new ArrayList<>();
         for (Quantization quantization : LocalModel.QUANTIZATIONS) {
             if (open.isEmpty()) {
@@ -118,6 +133,12 @@ public final class LocalVoteReplayer implements VoteReplayer {
                             "replaying with " + name + " in " + quantization + "; on a CPU this can take minutes");
                 }
                 replayWith(request, model, open, results, progress);
+                for (CodedException tooLarge : failures) {
+                    open.stream()
+                            .filter(vote -> hasWeightsOf(vote, model))
+                            .forEach(vote -> results.put(vote, cannotRun(name, tooLarge)));
+                }
+                failures.clear();
             } catch (CodedException unusable) {
                 failures.add(unusable);
                 // Only a lack of memory depends on the quantization.

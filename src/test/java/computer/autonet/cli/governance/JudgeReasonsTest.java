@@ -11,21 +11,29 @@ import computer.autonet.cli.SeatedJudges;
 import computer.autonet.cli.SeatedJudges.Altering;
 import computer.autonet.cli.SeatedJudges.Fixed;
 import computer.autonet.cli.Shell;
+import computer.autonet.cli.node.LocalVoteReplayer;
 import computer.autonet.client.JudgeNote;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.Judge.Judgement;
 import computer.autonet.port.llm.JudgeTranscript;
 import computer.autonet.port.llm.LocalModel;
 import computer.autonet.port.training.Quantization;
+import computer.autonet.port.training.TrainingException;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.trial.ReplayableModel;
+import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.protocol.trial.TrialState.Stage;
+import computer.autonet.support.JsonMappers;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
 import computer.autonet.testkit.ReportedProjects;
 import computer.autonet.testkit.TinyJudge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -150,6 +158,40 @@ class JudgeReasonsTest extends AtAShell {
 
             assertThat(ran.json().get("replay").asText())
                     .isEqualTo("2 confirmed, 1 false, 0 abstained, 0 not replayed");
+        }
+    }
+
+    @Test
+    void trial20AMachineThatFitsOnlyFourBitsKeepsTheVotesThatItHasReplayed() throws IOException {
+        Path folder = rejectingModel();
+        var replayer = new LocalVoteReplayer((name, quantization, threads, progress) -> {
+            if (quantization == Quantization.INT8) {
+                throw new TrainingException(TrainingException.Reason.ENGINE_UNAVAILABLE, "too large", "add memory");
+            }
+            return TinyJudge.open(folder, quantization);
+        });
+        try (LocalModel usual = TinyJudge.open(folder);
+                LocalModel small = TinyJudge.open(folder, Quantization.INT4);
+                var session = new Session(shell.network.gateway(), Shell.NOWHERE, Duration.ofMinutes(1), () -> {})) {
+            String stranger = ReplayableModel.of(Hash.digest("weights"), Hash.digest("method"))
+                    .name();
+            String court = court("--models 2");
+            var judges = new SeatedJudges(this, court, small.judge(), usual.judge(), Fixed.reasoned(stranger, 2, "No."));
+            json("judge ask Harmless? --as alice --court " + court);
+            ProcessId id = ProcessId.parse(judges.runUntil(Stage.RULED));
+            var trial = (TrialState.Opened) shell.network.state(id);
+            var reasons = new JudgeReasons(session);
+            var report = new Report();
+
+            replayer.replay(
+                    new VoteReplayer.Request(reasons, id, trial, reasons.of(id, trial), Optional.of("model")),
+                    report,
+                    note -> {});
+
+            JsonNode result = JsonMappers.JSON.readTree(report.json());
+            assertThat(replayed(result, 0).get("result").asText()).isEqualTo("confirmed");
+            assertThat(replayed(result, 1).get("note").asText()).contains("cannot be run", "too large");
+            assertThat(replayed(result, 2).get("note").asText()).contains("another model");
         }
     }
 
