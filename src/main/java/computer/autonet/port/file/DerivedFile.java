@@ -44,6 +44,11 @@ public record DerivedFile(ModelCache cache, Hash key) {
         }
     }
 
+    /** The last step on a complete draft. */
+    interface Sync {
+        void run(FileChannel draft) throws IOException;
+    }
+
     /** The reader's result, or empty if the file is absent, unreadable or damaged. A damaged file is removed. */
     public <T> Optional<T> read(int sections, Function<Sections, T> reader) {
         if (!isUsable()) {
@@ -64,19 +69,6 @@ public record DerivedFile(ModelCache cache, Hash key) {
     /** Does nothing if the cache has no room or cannot be written. */
     public void write(List<Content> sections) {
         write("caching the weights", sections, draft -> {});
-    }
-
-    /**
-     * The same for a file that will be {@linkplain Sections#map mapped}, which is synced first. Otherwise a disk that reports an error
-     * late could lose pages that were verified in memory, and the mapping would later read other bytes.
-     */
-    public void writeForMapping(String activity, List<Content> sections) {
-        write(activity, sections, draft -> draft.force(false));
-    }
-
-    /** The last step on a complete draft. */
-    interface Sync {
-        void run(FileChannel draft) throws IOException;
     }
 
     /** A file that another process has finished meanwhile is kept. */
@@ -104,6 +96,14 @@ public record DerivedFile(ModelCache cache, Hash key) {
         } catch (IOException | UncheckedIOException unwritable) {
             // The next reader computes it again.
         }
+    }
+
+    /**
+     * Writes and syncs a file that will be {@linkplain Sections#map mapped}. Otherwise a disk that reports an error
+     * late could lose pages that were verified in memory, and the mapping would later read other bytes.
+     */
+    public void writeForMapping(String activity, List<Content> sections) {
+        write(activity, sections, draft -> draft.force(false));
     }
 
     /** Unlike a blob, this file can be forged, and may hold private weights. */

@@ -13,6 +13,7 @@ import computer.autonet.cli.SeatedJudges.Fixed;
 import computer.autonet.cli.Shell;
 import computer.autonet.cli.node.LocalVoteReplayer;
 import computer.autonet.client.JudgeNote;
+import computer.autonet.client.NodeGateway;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.Judge.Judgement;
 import computer.autonet.port.llm.JudgeTranscript;
@@ -38,6 +39,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.apache.pekko.stream.SystemMaterializer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -170,9 +172,11 @@ class JudgeReasonsTest extends AtAShell {
             }
             return TinyJudge.open(folder, quantization);
         });
+        var gateway = new NodeGateway(
+                shell.network, SystemMaterializer.get(shell.system).materializer());
         try (LocalModel usual = TinyJudge.open(folder);
                 LocalModel small = TinyJudge.open(folder, Quantization.INT4);
-                var session = new Session(shell.network.gateway(), Shell.NOWHERE, Duration.ofMinutes(1), () -> {})) {
+                var session = new Session(gateway, Shell.NOWHERE, Duration.ofMinutes(1), () -> {})) {
             String stranger = ReplayableModel.of(Hash.digest("weights"), Hash.digest("method"))
                     .name();
             String court = court("--models 2");

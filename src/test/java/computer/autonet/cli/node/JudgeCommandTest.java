@@ -16,6 +16,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.port.llm.LocalModel;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyUse;
@@ -234,6 +235,46 @@ class JudgeCommandTest {
             judging.interrupt();
             judging.join(TimeUnit.SECONDS.toMillis(20));
         }
+    }
+
+    @Test
+    void trial19AJudgeWithFourBitsEnlistsUnderAHashOfItsOwn(@TempDir Path temp) throws Exception {
+        ProcessId court = court(false);
+        var commands = commands(court, temp);
+        CountDownLatch enlisted = enlistment(court);
+        Path folder = TinyJudge.approving(temp.resolve("yes"));
+        JudgeCommand small = commands.apply(folder.toString(), List.of());
+        small.quantization = Quantization.INT4;
+
+        var judging = new Thread(new FutureTask<>(small));
+        judging.start();
+        try (LocalModel local = TinyJudge.open(folder, Quantization.INT4)) {
+            assertThat(enlisted.await(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(((CourtState.Founded) network.state(court)).jurors().values())
+                    .singleElement()
+                    .matches(juror -> juror.model().equals(local.enlistment().name()));
+            assertThatThrownBy(commands.apply(folder.toString(), List.of())::call)
+                    .hasMessageContainingAll("OTHER_MODEL", "--quantize");
+        } finally {
+            judging.interrupt();
+            judging.join(TimeUnit.SECONDS.toMillis(20));
+        }
+    }
+
+    @Test
+    void theExamTakesOnlyQuantizedWeightsAndOnlyOnThisMachine(@TempDir Path temp) throws IOException {
+        String model = "--model=" + TinyJudge.approving(temp.resolve("yes"));
+        var err = new StringWriter();
+        Supplier<CommandLine> exam = () -> new CommandLine(new JudgeExamCommand())
+                .setOut(new PrintWriter(new StringWriter()))
+                .setErr(new PrintWriter(err));
+
+        assertThat(exam.get().execute(model, "--sample=1", "--quantize=int4")).isZero();
+        assertThat(exam.get().execute(model, "--quantize=none")).isEqualTo(2);
+        assertThat(exam.get().execute(model, "--quantize=int4", "--endpoint=http://127.0.0.1:1"))
+                .isEqualTo(2);
+        assertThat(err.toString())
+                .contains(TinyJudge.APPROVAL, "give int8 or int4", "--quantize has no effect with --endpoint");
     }
 
     @Test
