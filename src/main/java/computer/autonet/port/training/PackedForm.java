@@ -1,6 +1,6 @@
 package computer.autonet.port.training;
 
-/** A quantized language model whose frozen blobs hold the tensors as the kernels use them, instead of the checkpoint's (LLAMA-12). */
+/** A quantized language model whose frozen blobs hold the tensors as the kernels use them, instead of the checkpoint's (LLAMA-13). */
 public final class PackedForm {
     /** No family knows this setting, so a manifest that has it cannot be trained. */
     private static final String SETTING = "packed";

@@ -131,8 +131,7 @@ public final class DecoderMemory {
             return;
         }
         requireStorable(storedBytes, DecoderBlobs.MAX_QUANTIZED_BYTES, () -> SMALLER);
-        // Room for quantized matrices is taken before they are read, and markets admit a model by the size of its
-        // blobs.
+        // Room for the matrices is taken before they are read, and markets admit a model by the size of its blobs.
         if (storedBytes < checkpointBytes(shape)) {
             throw ModelSettings.invalid("frozen weights are too small for its dimensions");
         }

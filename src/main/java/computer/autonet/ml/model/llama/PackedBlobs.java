@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Reads and writes the packed form of a quantized decoder: its {@link PackedTensor}s without gaps, cut into equal blobs (LLAMA-12). */
+/** Reads and writes the packed form of a quantized decoder: its {@link PackedTensor}s without gaps, cut into equal blobs (LLAMA-13). */
 final class PackedBlobs extends StripeSource {
     private static final String SUFFIX = ".packed";
     private static final int MAX_BLOB_BYTES = 3 * DecoderBlobs.BYTES_PER_BLOB;

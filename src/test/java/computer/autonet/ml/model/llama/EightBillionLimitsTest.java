@@ -9,10 +9,14 @@ import computer.autonet.protocol.project.DeclaredModel;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.testkit.EightBillion;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -44,12 +48,29 @@ class EightBillionLimitsTest {
         DecoderMemory memory = DecoderMemory.of(config(json), 1, List.of());
 
         memory.requireGeneration(Quantization.INT4, HEAP);
+        memory.requirePacked(Quantization.INT4, HEAP);
         memory.requireGeneration(Quantization.INT8, 2 * HEAP);
         assertThatThrownBy(() -> memory.requireGeneration(Quantization.INT8, HEAP))
                 .hasMessageContainingAll("AUTONET_HEAP", "--quantize int4");
         assertThatThrownBy(() -> memory.requireGeneration(Quantization.NONE, 100 * HEAP))
                 .hasMessageContainingAll("the limit is 10000", "--quantize int8");
         assertThatThrownBy(() -> memory.requireTraining(1)).hasMessageContaining("the limit is 10000");
+    }
+
+    @Test
+    void theManualHasTheSizesOfTheirWeights() throws IOException {
+        String manual = Files.readString(Path.of("docs/serving.md"));
+        for (String json : configs().toList()) {
+            DecoderShape shape = config(json).shape();
+
+            assertThat(manual)
+                    .contains(String.format(
+                            Locale.ROOT,
+                            "| %.1f | %.1f | %.1f |",
+                            DecoderMemory.checkpointBytes(shape) / 1e9,
+                            DecoderMemory.quantizedBytes(shape, Quantization.INT8) / 1e9,
+                            DecoderMemory.quantizedBytes(shape, Quantization.INT4) / 1e9));
+        }
     }
 
     @ParameterizedTest

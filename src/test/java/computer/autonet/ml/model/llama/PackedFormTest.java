@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** LLAMA-12 */
+/** LLAMA-13 */
 class PackedFormTest {
     private static final String FIRST = "001.packed";
 
