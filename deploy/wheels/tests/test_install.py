@@ -65,7 +65,7 @@ class Installed(unittest.TestCase):
 
     def test_the_shell_trains_to_the_readmes_hashes(self):
         printed = self.user("autonet", "train", "manchots é.csv", "--label=species", "--model=auto", "--out=modèle")
-        first, last = README_HASHES
+        first, *_, last = README_HASHES
         self.assertRegex(printed, f"(?s){first}.*saved +model {last} in modèle.*predict +autonet predict")
         self.assertIn("Gentoo", self.user("autonet", "predict", "modèle", "manchots é.csv"))
 
