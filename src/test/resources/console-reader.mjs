@@ -24,6 +24,8 @@ await page.getByRole('heading', { level: 1, name: 'Readers' }).waitFor();
 await page.locator('summary', { hasText: /^charter$/ }).first().press('Enter');
 const row = page.locator('tbody tr', { hasText: 'Propose by' }).last();
 await row.locator('summary').first().press('Enter');
+// A part gets its content in the toggle event, which the browser sends later.
+await page.waitForFunction(() => [...document.querySelectorAll('details[open]')].every(part => part.children.length > 1));
 await row.locator('a').focus();
 const look = () => page.evaluate(() => {
   window.focused ??= document.activeElement;
