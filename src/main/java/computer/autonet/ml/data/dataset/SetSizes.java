@@ -44,10 +44,6 @@ record SetSizes(
     /** A model of many rows improves in steps that few validation rows cannot tell from noise, and would stop too early. */
     private static final int ROWS_PER_LOCAL_VALIDATION_ROW = 50;
 
-    SetSizes(DataAnalysis data, int solvers, boolean shared) {
-        this(data, solvers, shared, 1, false, false);
-    }
-
     /** The most examples in one set. */
     long capacity() {
         return capacity(MAX_SHARD_BYTES);
