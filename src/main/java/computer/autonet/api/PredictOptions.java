@@ -145,7 +145,10 @@ public final class PredictOptions {
         return with(copy -> copy.engine = choice("engine", name, ComputeEngine.values()));
     }
 
-    /** Rounds a language model's weights, which changes its text a little: {@code int8} halves its memory, and {@code int4} cuts it to a third. Default: {@code none}. */
+    /**
+     * Rounds the weights, which changes the results a little. {@code int8} halves a language model's memory, and {@code int4} cuts it to a
+     * third. A text encoder takes {@code int8}. Default: {@code none}.
+     */
     public PredictOptions quantize(String type) {
         return with(copy -> copy.quantization = choice("quantize", type, Quantization.values()));
     }

@@ -8,11 +8,9 @@ import computer.autonet.ml.tensor.EncoderComparison.Trial;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** KERNEL-19, and the native encoder. */
-@Tag("computing")
 class EncoderStackTest {
     @Test
     void theNativeEncoderGivesTheScalarBitsWithAndWithoutVnni() {
