@@ -82,9 +82,9 @@ class LocalDefaultsTest {
     @Tag("integration")
     void anEstimateTimesAndNamesTheJobThatWouldRunHere(String flags, String here, String onNetwork) throws Exception {
         List<String> lines = new ArrayList<>();
-        String command = TrainRuns.PENGUINS + " --label=species --estimate " + flags;
+        TrainSettings settings = ParsedFlags.of((TrainRuns.PENGUINS + " --label=species " + flags).split(" ", -1));
 
-        new TrainingRun(ParsedFlags.of(command.split(" ", -1)), lines::add).run();
+        new TrainingRun(settings.with(TrainOption.ESTIMATE, true), lines::add).run();
 
         assertThat(lines).anyMatch(line -> line.contains("with " + here + ";") && line.endsWith(onNetwork));
     }
