@@ -240,6 +240,7 @@ class GoldenJournalTest {
             "Docket.appealJury",
             "Escrow.networkFee",
             "JurySeat.weights",
+            "Member.upgraded",
             "MarketProvider.fineLimit",
             "MarketTerms.economy",
             "Matter.appealJury",
