@@ -7,7 +7,10 @@ import java.util.stream.IntStream;
 
 /** Recognizes labels that are multi-hot vectors: a 0 or a 1 for each tag, whose name is its position from 0 (DATA-40). */
 final class TagVectors {
-    private static final Pattern WRAPPING = Pattern.compile("^(?:array|tensor|c)(?=\\()");
+    /** What R, PyTorch and NumPy print around a vector, and NumPy 2 around each item of a list. */
+    private static final Pattern WRAPPING =
+            Pattern.compile("^(?:array|tensor|c)(?=\\()|np\\.(?:u?int|float)\\d+|np\\.|(?<=True|False)_|dtype=[\\w.]+");
+
     private static final Pattern SEPARATORS = Pattern.compile("[\\s,;|'\"()\\[\\]{}]+");
     private static final Pattern ZERO = Pattern.compile("(?i)0(\\.0*)?|false");
     private static final Pattern ONE = Pattern.compile("(?i)1(\\.0*)?|true");
@@ -78,7 +81,7 @@ final class TagVectors {
 
     private static List<String> items(String cell) {
         return SEPARATORS
-                .splitAsStream(WRAPPING.matcher(cell).replaceFirst(""))
+                .splitAsStream(WRAPPING.matcher(cell).replaceAll(""))
                 .filter(item -> !item.isEmpty())
                 .toList();
     }

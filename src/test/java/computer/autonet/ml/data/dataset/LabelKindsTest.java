@@ -45,6 +45,7 @@ class LabelKindsTest {
                 "[0. 1. 1.]#[0. 0. 1.]#[]",
                 "(False, True, True)#[false,false,true]#",
                 "0,1,1#0,0,1#0,0,0",
+                "[np.int64(0), np.int64(1), np.int64(1)]#[np.False_, np.False_, np.True_]#array([0, 0, 0], dtype=int8)",
                 "0 1 1#0 0 1#0 0 0",
                 "[\"0.0\",\"1.0\",\"1.0\"]#c(0, 0, 1)#{0,0,0}"
             })
