@@ -33,14 +33,20 @@ class TrainAccuracyTest {
         requireAccuracy(0.85, List.of(adult("adult.data"), "--label", "income", "--test", adult("adult.test")));
     }
 
+    /** Seeds differ by about 0.3 points. */
     @Test
-    void adultReaches87PercentWithAuto() throws IOException {
-        double accuracy = new TrainRuns(folder)
-                .train("auto", adult("adult.data"), "--label=income", "--model=auto", "--test", adult("adult.test"))
-                .at("/metrics/accuracy")
-                .asDouble();
-        System.out.println("accuracy with auto " + accuracy);
-        assertThat(accuracy).isGreaterThanOrEqualTo(0.87);
+    void adultReaches87PercentWithAutoAsTheMeanOfThreeSeeds() throws IOException {
+        List<Object> job = List.of(adult("adult.data"), "--label=income", "--model=auto", "--test", adult("adult.test"));
+        double sum = 0;
+        for (int seed = 1; seed <= 3; seed++) {
+            double accuracy = new TrainRuns(folder)
+                    .train("auto-" + seed, job, "--seed", seed)
+                    .at("/metrics/accuracy")
+                    .asDouble();
+            System.out.println("accuracy with auto and seed " + seed + ": " + accuracy);
+            sum += accuracy;
+        }
+        assertThat(sum / 3).isGreaterThanOrEqualTo(0.87);
     }
 
     @Test
