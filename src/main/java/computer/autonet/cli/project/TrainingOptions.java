@@ -32,7 +32,7 @@ public final class TrainingOptions {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "The layers of a language model that LoRA adapts, named as in peft, or all-linear. Default: the attention's query and value projections; all-linear for a local training from rewards that sets no schedule.")
+                    "The layers of a language model that LoRA adapts, named as in peft, or all-linear. Default: the attention's query and value projections.")
     List<String> loraTargets = new ArrayList<>();
 
     @Option(

@@ -10,7 +10,6 @@ import computer.autonet.ml.data.tasks.QuestionFile;
 import computer.autonet.ml.data.tasks.TaskImporter;
 import computer.autonet.ml.data.tasks.TaskSplit;
 import computer.autonet.ml.data.tasks.TaskText;
-import computer.autonet.ml.model.llama.LoraAdapter;
 import computer.autonet.ml.model.llama.grpo.GrpoSettings;
 import computer.autonet.ml.selection.LocalModelName;
 import computer.autonet.port.environment.Environment;
@@ -43,29 +42,17 @@ final class EnvironmentPreparation {
     private final ModelDesigner.Choice choice;
     private final EnvironmentFile file;
 
-    EnvironmentPreparation(TrainWorkflow workflow, JobPlanner given) {
+    EnvironmentPreparation(TrainWorkflow workflow, JobPlanner planner) {
         this.workflow = workflow;
         this.listener = workflow.listener();
         this.importer = workflow.importer();
-        this.planner = withLocalAdapter(given);
+        this.planner = planner;
         this.options = planner.settings();
         this.choice = requireLanguageModel(LocalModelName.resolve(options.choice(), Path.of(".")));
         this.file = options.has(TrainOption.ENVIRONMENT)
                 ? EnvironmentFile.read(options.get(TrainOption.ENVIRONMENT))
                 : EnvironmentFile.reward(
                         options.get(TrainOption.REWARD), importer.options().revision());
-    }
-
-    /**
-     * With the local defaults, a new adapter covers all linear layers: it learns from fewer tasks, and its larger updates travel
-     * nowhere. The settings name the layers, so that the record does too.
-     */
-    private static JobPlanner withLocalAdapter(JobPlanner planner) {
-        TrainSettings settings = planner.settings();
-        return planner.hasLocalDefaults() && !settings.has(TrainOption.FROM) && !settings.has(TrainOption.LORA_TARGETS)
-                ? new JobPlanner(
-                        settings.with(TrainOption.LORA_TARGETS, List.of(LoraAdapter.ALL_LINEAR)), planner.source())
-                : planner;
     }
 
     private static ModelDesigner.Choice requireLanguageModel(ModelDesigner.Choice choice) {

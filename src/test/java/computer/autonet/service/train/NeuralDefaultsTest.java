@@ -8,7 +8,6 @@ import computer.autonet.app.demo.TinyTask;
 import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
-import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.model.llama.LoraAdapter;
 import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.ml.training.DispatchingTrainer;
@@ -83,14 +82,18 @@ class NeuralDefaultsTest {
         List<Object> command = command(family);
         TrainingOrder network = order(JobPlanner::new, ReaderRevision.FIFTH, command);
         TrainingOrder local = local(command);
-        var speed = new MachineSpeed(Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO);
 
         assertThat(local.first().initial().manifest().family()).isEqualTo(family);
         assertThat(local.first().solvers()).isOne();
-        assertThat(TrainingEstimate.localMillis(local, speed)).isLessThan(TrainingEstimate.localMillis(network, speed));
+        assertThat(millisAtOneExampleASecond(local)).isLessThan(millisAtOneExampleASecond(network));
         assertThat(order(JobPlanner::local, ReaderRevision.FOURTH, command).fingerprint())
                 .isEqualTo(network.fingerprint());
         assertThat(local(command, "--solvers=3").fingerprint()).isEqualTo(network.fingerprint());
+    }
+
+    private static long millisAtOneExampleASecond(TrainingOrder order) {
+        Duration step = Duration.ofSeconds(order.first().plan().batch());
+        return TrainingEstimate.localMillis(order, new MachineSpeed(step, Duration.ZERO, Duration.ZERO));
     }
 
     private static List<String> adapted(SavedModel model) {
@@ -98,14 +101,14 @@ class NeuralDefaultsTest {
     }
 
     @Test
-    void namedLayersAreKeptAndGetTheirOwnRate() throws IOException {
+    void anAdapterOnAllLayersGetsALowerRate() throws IOException {
         List<Object> command = rewards();
-        TrainingJob wide = local(command).first();
-        TrainingJob narrow = local(command, "--lora-targets=q_proj,v_proj").first();
+        TrainingJob wide = local(command, "--lora-targets=all-linear").first();
+        TrainingJob narrow = local(command).first();
 
         assertThat(adapted(wide.initial())).hasSize(7);
         assertThat(adapted(narrow.initial())).containsExactly("q_proj", "v_proj");
-        assertThat(narrow.plan().learningRateMicros()).isEqualTo(2 * wide.plan().learningRateMicros());
+        assertThat(narrow.plan().learningRateMicros()).isEqualTo(4 * wide.plan().learningRateMicros());
     }
 
     @Test
@@ -118,7 +121,6 @@ class NeuralDefaultsTest {
         JsonNode two = runs.train("two", command, "--threads=2");
 
         assertThat(two.get("model")).isEqualTo(one.get("model"));
-        assertThat(adapted(ModelFolder.read(folder.resolve("one")))).hasSize(7);
         runs.assertReproduced("one", folder.resolve("my.lua"));
         runs.assertReproduced("one", folder.resolve("my.lua"), "--base", folder.resolve("base"));
     }

@@ -182,14 +182,15 @@ public final class GrpoFamily extends ReproducibleFamily {
     }
 
     /**
-     * Tasks with short answers are cheap, so they get more steps. Adam moves every adapted layer by about the rate, so an adapter on
+     * Long answers are costly, and teach more in many small steps. Adam moves every adapted layer by about the rate, so an adapter on
      * more than the default two layers needs a lower one.
      */
     @Override
     public Hyperparameters localDefaults(ModelManifest manifest, long exampleCount, int solvers) {
-        boolean wide = LoraAdapter.of(inner(manifest)).targetModules().size() > 2;
-        int steps = GrpoSettings.of(manifest).answerTokens() <= SHORT_ANSWER_TOKENS ? 32 : 16;
-        return new Hyperparameters(4, steps, 4, wide ? 600 : 1_200, 1);
+        int rate = LoraAdapter.of(inner(manifest)).targetModules().size() > 2 ? 300 : 1_200;
+        return GrpoSettings.of(manifest).answerTokens() <= SHORT_ANSWER_TOKENS
+                ? new Hyperparameters(4, 32, 4, rate, 1)
+                : new Hyperparameters(5, 40, 2, rate, 1);
     }
 
     @Override
