@@ -188,7 +188,8 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                 || remote.mode() == TrainingJob.Mode.PLAIN
                 || !planner.settings().find(TrainOption.MODEL).equals(networkSettings.find(TrainOption.MODEL));
         return differs
-                ? new TrainWorkflow(TrainingListener.NONE, workflow.importer(), workflow.trainer(), workflow.locations())
+                ? new TrainWorkflow(
+                                TrainingListener.NONE, workflow.importer(), workflow.trainer(), workflow.locations())
                         .prepare(data, planner, JobPlanner.Scaling.ON)
                         .order()
                 : onNetwork;

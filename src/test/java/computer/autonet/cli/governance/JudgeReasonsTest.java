@@ -180,7 +180,8 @@ class JudgeReasonsTest extends AtAShell {
             String stranger = ReplayableModel.of(Hash.digest("weights"), Hash.digest("method"))
                     .name();
             String court = court("--models 2");
-            var judges = new SeatedJudges(this, court, small.judge(), usual.judge(), Fixed.reasoned(stranger, 2, "No."));
+            var judges =
+                    new SeatedJudges(this, court, small.judge(), usual.judge(), Fixed.reasoned(stranger, 2, "No."));
             json("judge ask Harmless? --as alice --court " + court);
             ProcessId id = ProcessId.parse(judges.runUntil(Stage.RULED));
             var trial = (TrialState.Opened) shell.network.state(id);

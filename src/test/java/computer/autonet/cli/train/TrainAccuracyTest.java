@@ -36,7 +36,8 @@ class TrainAccuracyTest {
     /** Seeds differ by about 0.3 points. */
     @Test
     void adultReaches87PercentWithAutoAsTheMeanOfThreeSeeds() throws IOException {
-        List<Object> job = List.of(adult("adult.data"), "--label=income", "--model=auto", "--test", adult("adult.test"));
+        List<Object> job =
+                List.of(adult("adult.data"), "--label=income", "--model=auto", "--test", adult("adult.test"));
         double sum = 0;
         for (int seed = 1; seed <= 3; seed++) {
             double accuracy = new TrainRuns(folder)

@@ -19,12 +19,14 @@ public final class EarlierRefit {
     public static boolean isRecordedIn(Path source) {
         return ModelSource.with(source, files -> {
             try {
-                return files.has(ModelStatement.FILE) && ModelStatement.parse(files.read(ModelStatement.FILE, ModelStatement.MAX_BYTES))
-                        .provenance()
-                        .training()
-                        .filter(training -> training.at("/data/options/refit").asBoolean()
-                                && training.at("/data/readerVersion").asInt() == READER_VERSION)
-                        .isPresent();
+                return files.has(ModelStatement.FILE)
+                        && ModelStatement.parse(files.read(ModelStatement.FILE, ModelStatement.MAX_BYTES))
+                                .provenance()
+                                .training()
+                                .filter(training -> training.at("/data/options/refit")
+                                                .asBoolean()
+                                        && training.at("/data/readerVersion").asInt() == READER_VERSION)
+                                .isPresent();
             } catch (IOException | UserError unreadable) {
                 return false;
             }
