@@ -42,7 +42,7 @@ class PackingFaultsTest {
                 "sh",
                 "-c",
                 before
-                        + " && exec ./autonet predict \"$0\" --quantize int4 --threads 1 --prompt 'Paris is' --temperature 0 --max-tokens 12 --json",
+                        + " && exec ./autonet predict \"$0\" --quantize int4 --prompt 'Paris is' --temperature 0 --max-tokens 12 --json",
                 folder.toString());
         builder.environment().put("XDG_CACHE_HOME", home.toString());
         builder.environment().remove("AUTONET_MODEL_CACHE_GIB");
