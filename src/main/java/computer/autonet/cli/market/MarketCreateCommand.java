@@ -12,10 +12,12 @@ import computer.autonet.client.Freshness;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.MarketMembers;
+import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.dao.DaoState;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.market.ChainBeneficiary;
 import computer.autonet.protocol.market.MarketStakes;
 import computer.autonet.protocol.market.MarketTerms;
@@ -23,6 +25,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.trial.CourtTerms;
+import computer.autonet.service.batch.DefaultPrice;
 import computer.autonet.terminal.BridgeOption;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
@@ -102,6 +105,11 @@ final class MarketCreateCommand implements Callable<Integer> {
             description = "How long an answer can be challenged (default: ${DEFAULT-VALUE}).")
     String window = "10m";
 
+    @Option(
+            names = "--full-price",
+            description = "Let automatic workers ask more for a larger model. Without it, the market asks for a discount.")
+    boolean fullPrice;
+
     MarketCreateCommand(CliContext context) {
         this.context = context;
     }
@@ -145,13 +153,27 @@ final class MarketCreateCommand implements Callable<Integer> {
                     deterrentStake(session, courtId, members),
                     answerMillis,
                     windowMillis);
+            Law law = session.await(session.client().law());
             output.print(MarketReport.of(MarketClient.create(
-                    session.client(),
-                    key,
-                    terms.withMembers(members)
-                            .withBlobsIfEnacted(session.await(session.client().law())))));
+                    session.client(), key, priced(terms.withMembers(members).withBlobsIfEnacted(law), state, law))));
         }
         return 0;
+    }
+
+    /** SELL-10: buyers name this market, so they cannot move to a cheaper one if their limits suit only the base price. */
+    private MarketTerms priced(MarketTerms terms, ProjectState.Founded project, Law law) {
+        MarketTerms discounted = terms.withEconomyIfEnacted(law).withDiscount();
+        if (fullPrice || !terms.members().isEmpty() || !discounted.hasDiscount()) {
+            return terms;
+        }
+        Amount price = DefaultPrice.withoutDiscount(project.terms());
+        if (price.equals(SellerPolicy.BASE_PRICE)) {
+            return terms;
+        }
+        output.progress("note: automatic workers get " + SellerPolicy.BASE_PRICE
+                + " ATN for a row or token at this market, so they serve others first; with --full-price they get "
+                + price);
+        return discounted;
     }
 
     private static void requireSellable(Session session, List<Identity> members, Identity founder) {

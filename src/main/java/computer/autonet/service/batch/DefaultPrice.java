@@ -10,6 +10,7 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.SoldFunction;
+import computer.autonet.protocol.project.ProjectTerms;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Optional;
@@ -43,7 +44,12 @@ public final class DefaultPrice {
                     MarketFunction.parse(
                             market.await(market.client().getBlob(sold.get().description(), MarketFunction.MAX_BYTES))));
         }
-        return ModelDefinition.of(market.project().terms().recipe()) instanceof ModelManifest manifest
+        return withoutDiscount(market.project().terms());
+    }
+
+    /** For a project's model, at a market of rules version 6. */
+    public static Amount withoutDiscount(ProjectTerms project) {
+        return ModelDefinition.of(project.recipe()) instanceof ModelManifest manifest
                 ? scaled(manifest)
                 : SellerPolicy.BASE_PRICE;
     }

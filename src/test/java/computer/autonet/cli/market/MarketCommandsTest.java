@@ -10,6 +10,13 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.app.demo.LocalMarket;
 import computer.autonet.base.Amount;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.service.batch.DefaultPrice;
+import computer.autonet.testkit.SizedModels;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
@@ -66,19 +73,14 @@ class MarketCommandsTest {
     @Test
     @Tag("integration")
     void paidAnswersEqualFreeOnesAndACheckChallengesALie() throws Exception {
-        SavedModel model = LocalModels.train(
-                LocalModels.PENGUINS,
-                ReadOptions.of(Optional.of("species"), Optional.empty(), Optional.empty()),
-                Optional.empty());
-        try (TestMarket network = TestMarket.start(folder.resolve("node"), model)) {
+        try (TestMarket network = penguins()) {
             var terminal = new MarketTerminal(folder, network.node());
             ProcessId court = network.local().market().terms().court();
             JsonNode created = terminal.ok("market create --as rival --royalty 20% --project " + network.project()
                     + " --court " + court.brief());
             assertThat(created.get("founderOwnsProject").asBoolean()).isFalse();
             assertThat(terminal.ok("market list").get("markets")).hasSize(2);
-            var market = new MarketClient(
-                    network.client(), ProcessId.parse(created.get("market").asText()));
+            var market = market(network, created);
             String infer = "infer --as buyer --market " + market.id().brief() + " --input " + LocalModels.PENGUINS;
             String serve = "market serve " + market.id() + " --as rival --price 0.001";
             assertThat(terminal.run(infer + " --budget 1").err()).startsWith("NO_PROVIDER");
@@ -135,6 +137,69 @@ class MarketCommandsTest {
                     .as("0.344 ATN less the royalty and the fee")
                     .isEqualTo(Amount.parseTokens("0.269696").units().toString());
         }
+    }
+
+    @Test
+    @Tag("integration")
+    void sell10AMarketForALargerModelKeepsTheBasePriceUnlessItsFounderChoosesTheFullOne() throws Exception {
+        try (TestMarket network = penguins()) {
+            var terminal = new MarketTerminal(folder, network.node());
+            String create = "market create --as rival --court "
+                    + network.local().market().terms().court() + " --project ";
+            ProcessId large = projectOf(network, SizedModels.encoder(12, 768).manifest());
+
+            Shell.Ran plain = terminal.run(create + large);
+            assertThat(plain.err()).contains("with --full-price they get 0.000079");
+            assertThat(DefaultPrice.at(market(network, plain.json()))).hasToString("0.00001");
+            assertThat(DefaultPrice.at(market(network, terminal.ok(create + large + " --full-price"))))
+                    .hasToString("0.000079");
+            assertThat(market(network, terminal.ok(create + network.project()))
+                            .terms()
+                            .hasDiscount())
+                    .as("a small model's market pays the full price, and must not be served last")
+                    .isFalse();
+        }
+    }
+
+    private TestMarket penguins() throws Exception {
+        return TestMarket.start(
+                folder.resolve("node"),
+                LocalModels.train(
+                        LocalModels.PENGUINS,
+                        ReadOptions.of(Optional.of("species"), Optional.empty(), Optional.empty()),
+                        Optional.empty()));
+    }
+
+    private static MarketClient market(TestMarket network, JsonNode created) {
+        return new MarketClient(
+                network.client(), ProcessId.parse(created.get("market").asText()));
+    }
+
+    /** Nobody trains it, so it can borrow the data and weights of the network's project. */
+    private static ProcessId projectOf(TestMarket network, ModelManifest model) {
+        MarketClient served = network.local().market();
+        ProjectTerms like = served.project().terms();
+        ProjectTerms terms = ProjectTerms.withOwnerData(
+                "large",
+                new TrainingPlan(model, 1, 1, 2, 1, 1).toRecipe(),
+                like.initialModel(),
+                1,
+                like.reward(),
+                1,
+                3,
+                3,
+                PhaseTimes.each(600_000),
+                0,
+                like.ownerData().orElseThrow());
+        Identity owner = LocalMarket.key("owner").identity();
+        return served.await(network.client()
+                        .submit(
+                                LocalMarket.key("owner"),
+                                served.await(network.client().network()).owned(Kind.ACCOUNT, owner.address()),
+                                new AccountCommand.Create(
+                                        new ProjectCommand.Found(owner, terms), terms.reward(), Asset.ATN)))
+                .created()
+                .get(0);
     }
 
     private static JsonNode console(TestMarket network, String call, String name) throws IOException {
