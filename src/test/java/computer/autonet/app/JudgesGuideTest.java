@@ -128,15 +128,14 @@ class JudgesGuideTest {
 
     /** Repeats a command until its output matches. */
     private static String until(GuideTerminal terminal, String command, String regex) throws Exception {
-        for (int attempt = 0; attempt < 30; attempt++) {
+        long deadline = Patience.until(300);
+        while (true) {
             String printed = terminal.type(command);
             if (!GuidesTest.found("(" + regex + ")", printed).isEmpty()) {
                 return printed;
             }
-            // The time to appeal passes in silence.
-            Thread.sleep(10_000);
+            Patience.pauseBefore(deadline, command + " prints " + regex);
         }
-        throw new AssertionError(command + " never printed " + regex);
     }
 
     private static void measure(String when, GuideTerminal terminal) throws IOException {

@@ -44,7 +44,7 @@ public final class ProposalAssistant {
     /** Returns at once, with {@code pending} until the text is written. A failure is reported once, and then tried again. */
     synchronized Report read(ProposalState.Put put) {
         var material = new Material(
-                put.motion().title(), ProposalFacts.of(put.motion()), ProposalCommands.visibleRemarks(put));
+                put.motion().title(), ProposalFacts.of(put.motion()), AssistantReports.visibleRemarks(put));
         CompletableFuture<Report> summary = summaries.get(material);
         if (summary == null) {
             if (lastJob.isDone()) {

@@ -49,9 +49,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -256,14 +253,7 @@ public final class ProposalCommands implements Runnable {
             @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProposalRules.KIND, proposal);
-            ProposalState.Put put = read(session, id);
-            SortedMap<Long, String> remarks = visibleRemarks(put);
-            if (remarks.isEmpty()) {
-                throw CliException.users("NO_REMARKS", "the proposal has no comments", "add one with proposal discuss");
-            }
-            String title = put.motion().title();
-            var summary = CitedSummary.of(writer.open(equipment.writers(), output::progress), title, remarks);
-            output.print(written(id, title, writer.model, summary, "summary", "remarks"));
+            output.print(assistant(writer, output).summary(id, read(session, id)));
         }
         return 0;
     }
@@ -286,15 +276,7 @@ public final class ProposalCommands implements Runnable {
             @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProposalRules.KIND, proposal);
-            Motion motion = motion(session, id);
-            SortedMap<Long, String> facts = ProposalFacts.of(motion);
-            var told =
-                    CitedSummary.explaining(writer.open(equipment.writers(), output::progress), motion.title(), facts);
-            List<Report> listed = new ArrayList<>();
-            facts.forEach((number, fact) ->
-                    listed.add(new Report().with("number", number).with("fact", fact)));
-            output.print(written(id, motion.title(), writer.model, told, "in plain words", "facts")
-                    .with("facts", listed));
+            output.print(assistant(writer, output).explanation(id, motion(session, id)));
         }
         return 0;
     }
@@ -324,40 +306,12 @@ public final class ProposalCommands implements Runnable {
             id = session.process(ProposalRules.KIND, proposal);
             sources = ProposalSources.read(session, id);
         }
-        var answer = CitedAnswer.of(writer.open(equipment.writers(), output::progress), sources, question);
-        output.print(answer.addTo(
-                new Report().with("proposal", id).with("title", sources.title()).with("by", writer.model)));
+        output.print(assistant(writer, output).answer(id, sources, question));
         return 0;
     }
 
-    static SortedMap<Long, String> visibleRemarks(ProposalState.Put put) {
-        var remarks = new TreeMap<Long, String>();
-        put.remarks().forEach((number, remark) -> {
-            if (remark.hidden().isEmpty()) {
-                remarks.put(number, remark.text());
-            }
-        });
-        return remarks;
-    }
-
-    private static Report written(
-            ProcessId proposal, String title, String model, CitedSummary text, String name, String sources) {
-        return new Report()
-                .with("proposal", proposal)
-                .with("title", title)
-                .with("by", model)
-                .with("left out", text.dropped() + " that say what nobody said, or not who did")
-                .with(
-                        name,
-                        text.sentences().stream()
-                                .map(sentence -> new Report()
-                                        .with("sentence", sentence.text())
-                                        .with(
-                                                sources,
-                                                sentence.remarks().stream()
-                                                        .map(String::valueOf)
-                                                        .collect(Collectors.joining(" "))))
-                                .toList());
+    private AssistantReports assistant(WriterOptions writer, OutputOptions output) {
+        return new AssistantReports(() -> writer.open(equipment.writers(), output::progress), writer.model);
     }
 
     @Command(

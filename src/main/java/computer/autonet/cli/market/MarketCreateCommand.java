@@ -107,7 +107,8 @@ final class MarketCreateCommand implements Callable<Integer> {
 
     @Option(
             names = "--full-price",
-            description = "Let automatic workers ask more for a larger model. Without it, the market asks for a discount.")
+            description =
+                    "Let automatic workers ask more for a larger model. Without it, the market asks for a discount.")
     boolean fullPrice;
 
     MarketCreateCommand(CliContext context) {

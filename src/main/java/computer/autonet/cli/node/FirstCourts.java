@@ -27,13 +27,6 @@ import org.jspecify.annotations.Nullable;
  * @param source where nodes find the judges' model; empty without judges
  */
 record FirstCourts(List<Identity> others, boolean ownerSits, String judge, String source, Quantization quantization) {
-    static final String JUDGES_HELP =
-            "Give a new network language-model judges, which its nodes run. MODEL is a folder or a "
-                    + "Hugging Face name, such as HuggingFaceTB/SmolLM3-3B (a download of 6 GB; each node needs 8 GB of memory).";
-
-    static final String QUANTIZE_HELP =
-            "Round the weights of the judges' model to int8 or int4 (default: ${DEFAULT-VALUE}).";
-
     /** Checks the flags, and downloads nothing. */
     static FirstCourts of(List<String> jurors, boolean judges, Law law) {
         if ((judges || !jurors.isEmpty()) && !RulesFeature.REPLAYABLE_JUDGES.isEnacted(law)) {

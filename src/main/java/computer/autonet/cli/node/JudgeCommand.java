@@ -8,7 +8,6 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.governance.JudgeQuantization;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Readers;
@@ -115,13 +114,8 @@ public final class JudgeCommand implements Callable<Integer> {
             description = "A Hugging Face name or a folder; with --endpoint, the model's name there.")
     String model = "";
 
-    @Option(
-            names = "--quantize",
-            paramLabel = "TYPE",
-            converter = JudgeQuantization.class,
-            defaultValue = "int8",
-            description = JudgeQuantization.HELP)
-    Quantization quantization = Quantization.INT8;
+    @Mixin
+    JudgeQuantizeOption quantize = new JudgeQuantizeOption();
 
     @Mixin
     JudgeEndpointOptions asking = new JudgeEndpointOptions();
@@ -167,7 +161,7 @@ public final class JudgeCommand implements Callable<Integer> {
         if (!endpoints.isEmpty()) {
             new GivenFlags(output.command).onlyWith("--compute", "--threads");
         }
-        if ((compute || !endpoints.isEmpty()) && quantization != Quantization.INT8) {
+        if ((compute || !endpoints.isEmpty()) && quantize.type != Quantization.INT8) {
             throw new ParameterException(
                     output.command.commandLine(), "--quantize has no effect with --endpoint or --compute");
         }
@@ -196,7 +190,7 @@ public final class JudgeCommand implements Callable<Integer> {
                         founded.name() + " admits images, and a model on this machine reads only text",
                         "choose another court, or give the --endpoint of a model with vision");
             }
-            try (LocalModel local = LocalModel.open(model, quantization, cores.count(), output::progress)) {
+            try (LocalModel local = LocalModel.open(model, quantize.type, cores.count(), output::progress)) {
                 Judge judge = local.judge();
                 boolean enlisted = isEnlisted(founded, key, id, judge);
                 ExamRecord.ofUser(local.enlistment(), model).warning(false).ifPresent(this::warn);

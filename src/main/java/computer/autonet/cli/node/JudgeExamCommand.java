@@ -1,6 +1,5 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.cli.governance.JudgeQuantization;
 import computer.autonet.port.llm.LocalModel;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.service.exam.ExamGrade;
@@ -62,13 +61,8 @@ public final class JudgeExamCommand implements Callable<Integer> {
     @Nullable
     Path cases;
 
-    @Option(
-            names = "--quantize",
-            paramLabel = "TYPE",
-            converter = JudgeQuantization.class,
-            defaultValue = "int8",
-            description = JudgeQuantization.HELP)
-    Quantization quantization = Quantization.INT8;
+    @Mixin
+    JudgeQuantizeOption quantize = new JudgeQuantizeOption();
 
     @Mixin
     ThreadsOption cores = new ThreadsOption();
@@ -92,7 +86,7 @@ public final class JudgeExamCommand implements Callable<Integer> {
         if (endpoint != null && new GivenFlags(output.command).has("--threads")) {
             throw new ParameterException(output.command.commandLine(), "--threads has no effect with --endpoint");
         }
-        if (endpoint != null && quantization != Quantization.INT8) {
+        if (endpoint != null && quantize.type != Quantization.INT8) {
             throw new ParameterException(output.command.commandLine(), "--quantize has no effect with --endpoint");
         }
         JudgeExam whole = cases == null ? JudgeExam.builtIn() : JudgeExam.of(cases);
@@ -102,7 +96,7 @@ public final class JudgeExamCommand implements Callable<Integer> {
                     List.of(endpoint), model, Long.MAX_VALUE, notice -> output.progress("warning: " + notice));
             return print(exam.take(judge, 1, output::progress), asking.record(endpoint, model));
         }
-        try (LocalModel local = LocalModel.open(model, quantization, cores.count(), output::progress)) {
+        try (LocalModel local = LocalModel.open(model, quantize.type, cores.count(), output::progress)) {
             return print(
                     exam.take(local.judge(), LOCAL_BATCH, output::progress),
                     ExamRecord.ofUser(local.enlistment(), model));

@@ -4,8 +4,6 @@ import static computer.autonet.cli.node.NetworkCommand.OWNER;
 import static java.util.Objects.requireNonNullElse;
 
 import computer.autonet.base.HostPort;
-import computer.autonet.cli.governance.JudgeQuantization;
-import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.support.UserError;
@@ -109,17 +107,8 @@ final class NetworkCreateCommand implements Callable<Integer> {
                     + "or owner. Default: the owner alone, whose own projects then cannot be reported.")
     List<String> jurors = new ArrayList<>();
 
-    @Option(names = "--judges", paramLabel = "MODEL", description = FirstCourts.JUDGES_HELP)
-    @Nullable
-    String judgeModel;
-
-    @Option(
-            names = "--quantize",
-            paramLabel = "TYPE",
-            converter = JudgeQuantization.class,
-            defaultValue = "int8",
-            description = FirstCourts.QUANTIZE_HELP)
-    Quantization quantization = Quantization.INT8;
+    @Mixin
+    NetworkJudgesOptions judges = new NetworkJudgesOptions();
 
     @Override
     public Integer call() throws IOException {
@@ -136,11 +125,11 @@ final class NetworkCreateCommand implements Callable<Integer> {
         List<Allocation> further = allocations.stream().map(Allocation::parse).toList();
         new GivenFlags(output.command).onlyWith("--judges", "--quantize");
         Law law = NetworkPlan.law(lawChanges);
-        FirstCourts people = FirstCourts.of(jurors, judgeModel != null, law);
+        FirstCourts people = FirstCourts.of(jurors, judges.model != null, law);
         new NetworkPlan(name, law, timeDivisor, nodes, further, people, address).check();
         Optional<OwnerProfile> owner = ownerProfile();
         // The download is the last step before writing, so that any other mistake is reported first.
-        FirstCourts courts = people.withJudges(judgeModel, quantization, output::progress);
+        FirstCourts courts = people.withJudges(judges.model, judges.quantization, output::progress);
         var plan = new NetworkPlan(name, law, timeDivisor, nodes, further, courts, address);
 
         Genesis genesis = plan.write(out);

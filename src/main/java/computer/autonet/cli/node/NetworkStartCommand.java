@@ -2,9 +2,7 @@ package computer.autonet.cli.node;
 
 import static java.util.Objects.requireNonNullElse;
 
-import computer.autonet.cli.governance.JudgeQuantization;
 import computer.autonet.codec.LawCodec;
-import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.service.practice.PracticeFolder;
@@ -79,17 +77,8 @@ final class NetworkStartCommand implements Callable<Integer> {
             description = "A new network's protocol parameter, such as report-time=5s; repeatable.")
     Map<String, String> lawChanges = new TreeMap<>();
 
-    @Option(names = "--judges", paramLabel = "MODEL", description = FirstCourts.JUDGES_HELP)
-    @Nullable
-    String judgeModel;
-
-    @Option(
-            names = "--quantize",
-            paramLabel = "TYPE",
-            converter = JudgeQuantization.class,
-            defaultValue = "int8",
-            description = FirstCourts.QUANTIZE_HELP)
-    Quantization quantization = Quantization.INT8;
+    @Mixin
+    NetworkJudgesOptions judges = new NetworkJudgesOptions();
 
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile boolean stopping;
@@ -129,8 +118,8 @@ final class NetworkStartCommand implements Callable<Integer> {
         layout.requireFreePorts();
         Optional<Path> cassandra = layout.isCluster() ? Optional.of(CassandraCommand.installed()) : Optional.empty();
         if (saved.isEmpty()) {
-            FirstCourts courts = FirstCourts.of(List.of(), judgeModel != null, law)
-                    .withJudges(judgeModel, quantization, output::progress);
+            FirstCourts courts = FirstCourts.of(List.of(), judges.model != null, law)
+                    .withJudges(judges.model, judges.quantization, output::progress);
             var plan = new NetworkPlan(
                     "practice", law, NetworkPlan.TRIAL_DIVISOR, layout.nodes(), List.of(), courts, Optional.empty());
             folder.create(layout, plan::write);
@@ -166,7 +155,8 @@ final class NetworkStartCommand implements Callable<Integer> {
         if (nodeNames != null && !nodeNames.equals(saved.nodes())) {
             throw differs(folder, "the nodes " + String.join(",", saved.nodes()), "--nodes");
         }
-        if (judgeModel != null && !FirstCourts.isJudgeOf(genesis(folder), judgeModel, quantization, output::progress)) {
+        if (judges.model != null
+                && !FirstCourts.isJudgeOf(genesis(folder), judges.model, judges.quantization, output::progress)) {
             throw differs(
                     folder,
                     genesis(folder).judgesCourt().isEmpty() ? "no judges" : "another model or --quantize",

@@ -1,6 +1,5 @@
 package computer.autonet.ml.data.folder;
 
-import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.support.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,8 +9,8 @@ public final class EarlierRefit {
     public static final String WARNING = "warning: release 0.5 trained this model with --refit, so its intervals can be"
             + " far too narrow; repeat the train command with a new --data-dir";
 
-    /** A record counts the revisions from 1. */
-    private static final int READER_VERSION = ReaderRevision.FOURTH.ordinal() + 1;
+    /** The number that release 0.5 wrote into its records. */
+    private static final int READER_VERSION = 4;
 
     private EarlierRefit() {}
 
