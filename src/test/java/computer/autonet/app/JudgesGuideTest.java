@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -135,6 +137,8 @@ class JudgesGuideTest {
                 return printed;
             }
             Patience.pauseBefore(deadline, command + " prints " + regex);
+            // Each look starts a JVM and loads the node, whose CPU time this test reports.
+            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(10));
         }
     }
 

@@ -129,6 +129,9 @@ final class MarketCreateCommand implements Callable<Integer> {
                 .map(text -> signer.owner(context, gateway, text));
         try (Session session = gateway.open(context.connector())) {
             session.require(RulesFeature.MARKETS);
+            if (fullPrice) {
+                session.require(RulesFeature.MODEL_PRICES);
+            }
             ProcessId projectId = session.process(Kind.PROJECT, project);
             ProjectState.Founded state = session.at(Freshness.RECENT)
                     .created(projectId, ProjectState.Founded.class)
@@ -163,18 +166,18 @@ final class MarketCreateCommand implements Callable<Integer> {
 
     /** SELL-10: buyers name this market, so they cannot move to a cheaper one if their limits suit only the base price. */
     private MarketTerms priced(MarketTerms terms, ProjectState.Founded project, Law law) {
-        MarketTerms discounted = terms.withEconomyIfEnacted(law).withDiscount();
-        if (fullPrice || !terms.members().isEmpty() || !discounted.hasDiscount()) {
-            return terms;
+        MarketTerms full = terms.withEconomyIfEnacted(law);
+        if (fullPrice || !terms.members().isEmpty() || full.economy().isEmpty()) {
+            return full;
         }
         Amount price = DefaultPrice.withoutDiscount(project.terms());
         if (price.equals(SellerPolicy.BASE_PRICE)) {
-            return terms;
+            return full;
         }
         output.progress("note: automatic workers get " + SellerPolicy.BASE_PRICE
                 + " ATN for a row or token at this market, so they serve others first; with --full-price they get "
                 + price);
-        return discounted;
+        return full.withDiscount();
     }
 
     private static void requireSellable(Session session, List<Identity> members, Identity founder) {

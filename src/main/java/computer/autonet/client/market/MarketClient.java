@@ -17,6 +17,7 @@ import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketEvent;
@@ -53,11 +54,19 @@ public record MarketClient(NetworkClient client, ProcessId id) {
 
     private static final long POLL_MILLIS = 50;
 
-    /** Creates a market, and waits until it exists. */
+    /**
+     * Creates a market, and waits until it exists. A project's open market whose terms have no economy keeps the base
+     * price (SELL-10); {@link MarketTerms#withEconomyIfEnacted} selects the full one.
+     */
     public static MarketClient create(NetworkClient client, SigningKey founder, MarketTerms terms) {
+        Law law = await(client, client.law());
         // A node of an earlier release would call the new terms malformed.
-        requireNone(terms.unlessEnacted(await(client, client.law())));
-        var create = new AccountCommand.Create(new MarketCommand.Found(founder.identity(), terms, Optional.empty()));
+        requireNone(terms.unlessEnacted(law));
+        boolean basePrice = terms.economy().isEmpty()
+                && terms.function().isEmpty()
+                && terms.members().isEmpty();
+        MarketTerms sent = basePrice ? terms.withEconomyIfEnacted(law).withDiscount() : terms;
+        var create = new AccountCommand.Create(new MarketCommand.Found(founder.identity(), sent, Optional.empty()));
         ProcessId account = await(client, client.network())
                 .owned(Kind.ACCOUNT, founder.identity().address());
         Receipt receipt = await(client, client.submit(founder, account, create));

@@ -50,6 +50,14 @@ public record SellerPolicy(ProcessId court, Optional<Amount> chosenPrice, boolea
         return chosenPrice.isEmpty() && terms.hasDiscount();
     }
 
+    /**
+     * Whether this seller leaves such a market early for one that pays the full price (SELL-09). It never leaves a
+     * project's market early, because a job there does not wait for providers to return.
+     */
+    public boolean givesWay(MarketTerms terms) {
+        return isDiscounted(terms) && terms.function().isPresent();
+    }
+
     /** Why a market with these terms is not served. */
     public Optional<String> objection(MarketTerms terms, Law law) {
         Amount mostStake = law.amount(Parameter.PROVIDER_STAKE).share(2, 1);

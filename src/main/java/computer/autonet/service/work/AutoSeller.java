@@ -237,7 +237,7 @@ final class AutoSeller implements AutoCloseable {
     }
 
     private boolean isOutbid(ServedMarket market) {
-        return policy.isDiscounted(market.terms())
+        return policy.givesWay(market.terms())
                 && (fullPriceWaits
                         || served.values().stream()
                                 .anyMatch(other -> other.hasPaidLately() && !policy.isDiscounted(other.terms())));

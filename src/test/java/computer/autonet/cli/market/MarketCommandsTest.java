@@ -22,6 +22,7 @@ import computer.autonet.client.Subscription;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.market.PublishedModels;
+import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.Evaluators;
@@ -33,6 +34,7 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Mandate;
 import computer.autonet.protocol.account.Right;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.program.ProgramState;
@@ -150,9 +152,26 @@ class MarketCommandsTest {
 
             Shell.Ran plain = terminal.run(create + large);
             assertThat(plain.err()).contains("with --full-price they get 0.000079");
-            assertThat(DefaultPrice.at(market(network, plain.json()))).hasToString("0.00001");
+            MarketClient cheap = market(network, plain.json());
+            assertThat(DefaultPrice.at(cheap)).hasToString("0.00001");
+            assertThat(new SellerPolicy(cheap.terms().court(), Optional.empty()).givesWay(cheap.terms()))
+                    .as("a job at a project's market would fail if its providers left for better pay")
+                    .isFalse();
             assertThat(DefaultPrice.at(market(network, terminal.ok(create + large + " --full-price"))))
                     .hasToString("0.000079");
+            MarketTerms like = cheap.terms();
+            var ofRelease05 = new MarketTerms(
+                    large,
+                    like.court(),
+                    0,
+                    like.beneficiary(),
+                    Optional.empty(),
+                    like.minStake(),
+                    like.answerMillis(),
+                    like.windowMillis());
+            assertThat(DefaultPrice.at(MarketClient.create(network.client(), LocalMarket.key("rival"), ofRelease05)))
+                    .as("a Java program that knows no economy")
+                    .hasToString("0.00001");
             assertThat(market(network, terminal.ok(create + network.project()))
                             .terms()
                             .hasDiscount())

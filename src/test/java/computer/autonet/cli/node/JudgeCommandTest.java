@@ -244,7 +244,7 @@ class JudgeCommandTest {
         CountDownLatch enlisted = enlistment(court);
         Path folder = TinyJudge.approving(temp.resolve("yes"));
         JudgeCommand small = commands.apply(folder.toString(), List.of());
-        small.quantization = Quantization.INT4;
+        small.quantize.type = Quantization.INT4;
 
         var judging = new Thread(new FutureTask<>(small));
         judging.start();
