@@ -8,9 +8,11 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 
 /** Sends a test's own server one gRPC call with much metadata. */
 public final class Http2Headers {
@@ -33,27 +35,46 @@ public final class Http2Headers {
      * @param complete false leaves the header block unfinished
      */
     public static boolean areAnswered(InetSocketAddress server, int bytes, boolean complete) throws IOException {
-        byte[] block = block(bytes);
         try (var socket = new Socket(server.getAddress(), server.getPort())) {
-            socket.setSoTimeout(60_000);
-            var out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
-            out.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
-            frameHead(out, 0, SETTINGS, 0, 0);
-            for (int at = 0; at < block.length; at += MAX_FRAME) {
-                int length = Math.min(MAX_FRAME, block.length - at);
-                int flags = complete && at + length == block.length ? END_HEADERS : 0;
-                frameHead(out, length, at == 0 ? HEADERS : CONTINUATION, flags, 1);
-                out.write(block, at, length);
-            }
-            if (complete) {
-                frameHead(out, EMPTY_MESSAGE.length, DATA, END_STREAM, 1);
-                out.write(EMPTY_MESSAGE);
-            }
-            out.flush();
+            send(socket, bytes, complete);
             return awaitOutcome(new DataInputStream(socket.getInputStream())) == HEADERS;
         } catch (EOFException | SocketException closed) {
             return false;
         }
+    }
+
+    /** Whether the server closes the connection within a minute of such a call. */
+    public static boolean endTheConnection(InetSocketAddress server, int bytes, boolean complete) throws IOException {
+        try (var socket = new Socket(server.getAddress(), server.getPort())) {
+            try {
+                send(socket, bytes, complete);
+                socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+                return true;
+            } catch (SocketException reset) {
+                return true;
+            } catch (SocketTimeoutException stillOpen) {
+                return false;
+            }
+        }
+    }
+
+    private static void send(Socket socket, int bytes, boolean complete) throws IOException {
+        byte[] block = block(bytes);
+        socket.setSoTimeout(60_000);
+        var out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+        out.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
+        frameHead(out, 0, SETTINGS, 0, 0);
+        for (int at = 0; at < block.length; at += MAX_FRAME) {
+            int length = Math.min(MAX_FRAME, block.length - at);
+            int flags = complete && at + length == block.length ? END_HEADERS : 0;
+            frameHead(out, length, at == 0 ? HEADERS : CONTINUATION, flags, 1);
+            out.write(block, at, length);
+        }
+        if (complete) {
+            frameHead(out, EMPTY_MESSAGE.length, DATA, END_STREAM, 1);
+            out.write(EMPTY_MESSAGE);
+        }
+        out.flush();
     }
 
     private static int awaitOutcome(DataInputStream in) throws IOException {

@@ -36,6 +36,12 @@ import org.apache.pekko.japi.function.Function;
 
 /** A gRPC server that is listening: HTTP/2 with or without TLS, with health and server reflection (GATE-12). */
 public final class GrpcBinding {
+    /**
+     * Ends a connection without traffic. Nothing else does if it has no call, because only calls are pinged. After a
+     * protocol error Pekko HTTP also stops reading, so it would not even notice that the client has gone.
+     */
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
+
     private static final Set<String> ENCODINGS = Set.of("identity", "gzip");
 
     private final ServerBinding binding;
@@ -121,20 +127,30 @@ public final class GrpcBinding {
             int port,
             TransportSettings wires,
             Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
-        // Message sizes are limited by FrameGuard, per method. Quiet watchers are kept by pings, the dead end by them.
-        var config =
-                ConfigFactory.parseString("""
+        return bind(system, host, port, wires, IDLE_TIMEOUT, handler);
+    }
+
+    static CompletionStage<GrpcBinding> bind(
+            ActorSystem<?> system,
+            String host,
+            int port,
+            TransportSettings wires,
+            Duration idleTimeout,
+            Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
+        // FrameGuard limits message sizes, per method. Pings keep quiet calls open, and end those of dead clients.
+        var config = ConfigFactory.parseString("""
                     pekko.http.server {
                       remote-address-attribute = on
                       enable-http2 = on
-                      idle-timeout = infinite
+                      idle-timeout = %sms
                       request-timeout = infinite
                       parsing.max-content-length = infinite
                       # They would put what somebody mistook for a token into the log.
                       parsing.illegal-header-warnings = off
                       http2 { ping-interval = 20s, ping-timeout = 10s }
                     }
-                    """).withFallback(system.settings().config());
+                    """.formatted(idleTimeout.toMillis()))
+                .withFallback(system.settings().config());
         var room = new PartialMessages();
         HttpHeader instance =
                 RawHeader.create("autonet-instance", UUID.randomUUID().toString());

@@ -10,8 +10,10 @@ import computer.autonet.testkit.TestSystems;
 import computer.autonet.v1.AskResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.junit.jupiter.api.Test;
 
 /** All gRPC ports of a node are opened by the same code. */
@@ -29,6 +31,29 @@ class HeaderLimitTest {
 
             assertThat(Http2Headers.areAnswered(server, 128 << 10, false)).isFalse();
             assertThat(Http2Headers.areAnswered(server, 4 << 10, true)).isTrue();
+        } finally {
+            system.terminate();
+            await(system.getWhenTerminated());
+        }
+    }
+
+    @Test
+    void aGrpcPortFreesTheConnectionOfARefusedCallAndOneWithoutCalls() throws IOException {
+        var config = ConfigFactory.parseString("pekko.http.server { enable-http2 = on, bind-timeout = 60s }");
+        var system = TestSystems.<Void>typed(
+                Behaviors.empty(), "idle", config.withFallback(ConfigFactory.defaultReference()));
+        try {
+            InetSocketAddress server = await(GrpcBinding.bind(
+                            system,
+                            "127.0.0.1",
+                            0,
+                            TransportSettings.open(),
+                            Duration.ofSeconds(2),
+                            request -> CompletableFuture.completedFuture(HttpResponse.create())))
+                    .address();
+
+            assertThat(Http2Headers.endTheConnection(server, 128 << 10, false)).isTrue();
+            assertThat(Http2Headers.endTheConnection(server, 4 << 10, true)).isTrue();
         } finally {
             system.terminate();
             await(system.getWhenTerminated());
