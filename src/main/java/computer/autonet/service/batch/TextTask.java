@@ -215,7 +215,9 @@ final class TextTask implements FileTask {
     private BatchCompletions.Plan plan(
             PromptInputs.Prompt prompt, long index, BatchCompletions completions, DataFile file) {
         if (prompt.text().isEmpty() && prompt.chat().isEmpty()) {
-            throw new UserError("PROMPT_INVALID", "the prompt is empty", "give one");
+            throw settings.template().isPresent()
+                    ? new UserError("PROMPT_INVALID", "every column that the template names is empty", "fill one")
+                    : new UserError("PROMPT_INVALID", "the prompt is empty", "give one");
         }
         GenerationSettings usual = settings.generation();
         List<ChatTurn> turns = turns(prompt);

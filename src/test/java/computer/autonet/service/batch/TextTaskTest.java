@@ -229,7 +229,7 @@ class TextTaskTest {
                 .containsExactly(
                         "'prompt':'007 {id} $1 {text} {\\'a\\':{\\'b\\':1}} {}'}",
                         "'prompt':' x {text} {\\'a\\':{\\'b\\':1}} {}'}",
-                        "PROMPT_INVALID: the prompt is empty; give one");
+                        "PROMPT_INVALID: every column that the template names is empty; fill one");
         assertThat(prompts("t.txt", "a\n", YES_OR_NO.withTemplate("{choices}: {text}"))
                         .get(0))
                 .contains("'choices':['yes','no']", "'content':'yes, no: a'");
