@@ -139,11 +139,11 @@ class HeartbeatTest {
         assertThat(workshop.honestPayOnlyForTheirOwnSilence())
                 .as("who is down without a word pays for silence, and nobody is convicted")
                 .isPositive();
-        Amount stake = LAW.amount(Parameter.COMMITTEE_STAKE);
-        Amount chargedOnce = stake.minus(LAW.share(Parameter.SILENCE_CHARGE, stake));
         assertThat(workshop.committee().members().values())
+                .as("COMM-12: a missed beacon costs nothing before the validators' first payout")
                 .extracting(CommitteeState.Member::stake)
-                .containsExactlyInAnyOrder(stake, stake, stake, chargedOnce, chargedOnce, chargedOnce);
+                .hasSize(6)
+                .containsOnly(LAW.amount(Parameter.COMMITTEE_STAKE));
     }
 
     @Test
