@@ -9,6 +9,7 @@ import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.SolverDuty;
 import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.HeadStart;
 import computer.autonet.protocol.project.RoundSummary;
@@ -73,10 +74,6 @@ class EarlyTrainingTest {
         return workshop.world.nowMillis() - start;
     }
 
-    private static int steps(CheckedWorkshop workshop) {
-        return workshop.workers.stream().mapToInt(workshop::steps).sum();
-    }
-
     /** Runs until a solver has begun the second round's training, and returns that solver. */
     private static int awaitEarlySolver(CheckedWorkshop workshop) {
         workshop.untilTaskIs(TaskState.Sealing.class);
@@ -112,7 +109,12 @@ class EarlyTrainingTest {
 
         waiting.complete();
         early.complete().assertChargedOnly();
-        assertThat(steps(early)).isEqualTo(steps(waiting));
+        // Steps would also count the replay of a slow checker's replacement, which depends on the draws.
+        List<List<TrainingPlan>> begun = early.workers.stream()
+                .map(person -> ((PacedTrainer) early.machine(person).trainer()).begun)
+                .toList();
+        assertThat(begun).allSatisfy(plans -> assertThat(plans).doesNotHaveDuplicates());
+        assertThat(begun.stream().flatMap(List::stream).distinct()).hasSize(3 * SLOTS);
         assertThat(early.state().summaries())
                 .map(RoundSummary::report)
                 .isEqualTo(waiting.state().summaries().stream()

@@ -18,6 +18,9 @@ import java.util.function.Supplier;
 
 /** A softmax trainer with one virtual processor: jobs wait their turn, and each segment takes time. */
 final class PacedTrainer extends SoftmaxTrainer {
+    /** The plan of each whole training that was begun. */
+    final List<TrainingPlan> begun = new ArrayList<>();
+
     private final Timer timer;
     private final LongSupplier segmentMillis;
     private final long validationMillis;
@@ -33,6 +36,7 @@ final class PacedTrainer extends SoftmaxTrainer {
 
     @Override
     public CompletionStage<Trained> train(TrainingPlan plan, float[] base, Examples examples, Watcher watcher) {
+        begun.add(plan);
         List<TrainingPoint> points = new ArrayList<>();
         return enqueue(() -> super.train(plan, base, examples, (point, total, loss) -> points.add(point))
                 .thenCompose(trained -> {
