@@ -36,10 +36,7 @@ import org.apache.pekko.japi.function.Function;
 
 /** A gRPC server that is listening: HTTP/2 with or without TLS, with health and server reflection (GATE-12). */
 public final class GrpcBinding {
-    /**
-     * Ends a connection without traffic. Nothing else does if it has no call, because only calls are pinged. After a
-     * protocol error Pekko HTTP also stops reading, so it would not even notice that the client has gone.
-     */
+    /** Ends a connection without traffic. Nothing else does if it has no call, because only calls are pinged. */
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
 
     private static final Set<String> ENCODINGS = Set.of("identity", "gzip");
