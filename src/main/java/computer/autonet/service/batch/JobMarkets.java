@@ -120,7 +120,7 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work, long units) 
     private MarketTerms fullPriceTerms(MarketDirectory directory) {
         SoldFunction sold = work.sold().orElseThrow();
         Hash founder = order.payer().key().identity().address();
-        MarketTerms usual = directory.defaultTerms(sold, founder);
+        MarketTerms usual = directory.fullPriceTerms(sold, founder);
         long scale = Math.max(
                 1, Math.min(MAX_TIME_SCALE, order.policy(work).startMillis() / BatchOrder.DEFAULT_PIECE_MILLIS));
         return MarketTerms.ofFunction(

@@ -146,7 +146,7 @@ class ComputeMarketTest {
                 client,
                 BUYER,
                 new MarketDirectory(client, court)
-                        .defaultTerms(sold, BUYER.identity().address()));
+                        .fullPriceTerms(sold, BUYER.identity().address()));
     }
 
     private static LocalFunction square() {

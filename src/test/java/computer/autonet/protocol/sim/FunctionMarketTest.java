@@ -294,7 +294,8 @@ class FunctionMarketTest {
                 MarketTerms.ofFunction(sold, fair.court(), address(0), Amount.ofTokens(9_999), answer, window),
                 MarketTerms.ofFunction(
                         sold, new ProcessId(Kind.COURT, address(0)), address(0), fair.minStake(), answer, window))) {
-            MarketBuyer.open(MarketClient.create(sim.market.client(), key(0), bad), key(0), Amount.ofTokens(1))
+            MarketTerms priced = bad.withEconomyIfEnacted(sim.workshop.world.genesis.law());
+            MarketBuyer.open(MarketClient.create(sim.market.client(), key(0), priced), key(0), Amount.ofTokens(1))
                     .detach();
         }
         assertThat(directory.matching(fair)).isEmpty();

@@ -272,7 +272,7 @@ class ReportSimulationTest {
                 client,
                 key(OWNER),
                 new MarketDirectory(client, workshop.court)
-                        .defaultTerms(function, identity(OWNER).address()));
+                        .fullPriceTerms(function, identity(OWNER).address()));
     }
 
     @Test

@@ -22,6 +22,7 @@ import computer.autonet.engine.challenge.ChallengeFiler;
 import computer.autonet.ml.inference.ReferenceSpeed;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.service.work.SellingNetwork.Machine;
 import computer.autonet.terminal.Report;
@@ -108,18 +109,18 @@ class SellersAndBuyersTest {
         MarketBuyer running = fund(old);
         net.run(4);
         assertThat(running.ask(ROW, 1).cost()).hasToString("0.00001");
-        assertThat(directory.matching(directory.defaultTerms(function, founder)))
+        assertThat(directory.matching(directory.fullPriceTerms(function, founder)))
                 .hasSize(1);
 
         net.enactVersion6();
 
-        assertThat(directory.matching(directory.defaultTerms(function, founder)))
+        assertThat(directory.matching(directory.fullPriceTerms(function, founder)))
                 .isEmpty();
         MarketClient fresh = net.market(function);
         MarketBuyer next = fund(fresh);
         MarketBuyer resumed = fund(old);
         net.run(14);
-        assertThat(directory.matching(directory.defaultTerms(function, founder)))
+        assertThat(directory.matching(directory.fullPriceTerms(function, founder)))
                 .map(listed -> listed.market().id())
                 .containsExactly(fresh.id());
         assertThat(next.ask(ROW, 1).cost()).hasToString("0.000079");
@@ -132,8 +133,29 @@ class SellersAndBuyersTest {
                 net.client,
                 BUYER,
                 new MarketDirectory(net.client, net.court)
-                        .defaultTerms(function, BUYER.identity().address())
-                        .withDiscount());
+                        .defaultTerms(function, BUYER.identity().address()));
+    }
+
+    @Test
+    void sell10AProgramThatKnowsNoEconomyKeepsTheBasePriceAndFindsItsMarketAgain() {
+        net.worker(1, "", HONEST);
+        var directory = new MarketDirectory(net.client, net.court);
+        MarketTerms usual = directory.defaultTerms(bertBase(), BUYER.identity().address());
+        MarketTerms own = MarketTerms.ofFunction(
+                bertBase(),
+                net.court,
+                BUYER.identity().address(),
+                usual.minStake(),
+                usual.answerMillis(),
+                usual.windowMillis());
+
+        MarketClient market = MarketClient.create(net.client, BUYER, own);
+        MarketBuyer buyer = fund(market);
+        net.run(4);
+
+        assertThat(market.terms()).isEqualTo(usual);
+        assertThat(buyer.ask(ROW, 1).cost()).hasToString("0.00001");
+        assertThat(directory.matching(own)).map(listed -> listed.market().id()).containsExactly(market.id());
     }
 
     @Test

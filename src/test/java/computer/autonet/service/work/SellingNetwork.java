@@ -252,7 +252,7 @@ final class SellingNetwork {
                 client,
                 BUYER,
                 new MarketDirectory(client, court)
-                        .defaultTerms(function, BUYER.identity().address()));
+                        .fullPriceTerms(function, BUYER.identity().address()));
     }
 
     MarketClient market() {
