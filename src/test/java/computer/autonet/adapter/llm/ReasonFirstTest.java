@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.net.httpserver.HttpServer;
 import computer.autonet.base.Hash;
+import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.Judge.Brief;
 import computer.autonet.port.llm.Judge.Judgement;
 import computer.autonet.port.llm.JudgeException;
@@ -96,6 +97,30 @@ class ReasonFirstTest {
                         .fieldNames())
                 .toIterable()
                 .containsExactly("reason", "ruling");
+    }
+
+    @Test
+    void trial18OnlyALongCaseAboutTheConstitutionIsAnsweredWithAQuotationFirst() {
+        for (Judge.Subject subject : Judge.Subject.values()) {
+            for (String text : List.of("We buy a disk.", "We buy a disk. ".repeat(70))) {
+                RulingPrompt prompt = RulingPrompt.of(
+                        new Brief("Is it so?", text, List.of(), List.of("yes", "no"), List.of(), subject, "P1"));
+                List<String> fields = subject.isConstitutional() && text.length() > 1_000
+                        ? List.of("worst", "reason", "ruling")
+                        : List.of("reason", "ruling");
+
+                assertThat(prompt.schema().get("properties").fieldNames())
+                        .toIterable()
+                        .containsExactlyElementsOf(fields);
+                assertThat(prompt.opening())
+                        .filteredOn(turn -> turn.role().equals("assistant"))
+                        .isNotEmpty()
+                        .allSatisfy(
+                                turn -> assertThat(JSON.readTree(turn.content()).fieldNames())
+                                        .toIterable()
+                                        .containsExactlyElementsOf(fields));
+            }
+        }
     }
 
     @Test
