@@ -189,7 +189,7 @@ class VoteReplayTest extends Courtroom {
 
         assertThat(seat.model() + " " + seat.reasoning().orElseThrow().prompt().toHex())
                 .isEqualTo(
-                        "replay:098d87e56c6802202b582525:11a9b88f172e1a792c8a56a1b5fe411189dfa52bec7064778b00566141a791db"
+                        "replay:098d87e56c6802202b582525:e6fdff56080168b591e7882607929398213774605ad76fdbf9f72b6bc0bfaee9"
                                 + " 617ad44be55069a2169444af1a781daf55bad547deaaeea9f32aa6800e4b5743");
     }
 
