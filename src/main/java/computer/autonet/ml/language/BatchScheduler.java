@@ -210,13 +210,16 @@ final class BatchScheduler {
     }
 
     private void compute() {
-        List<Running> batch = running.stream()
-                .sorted(Comparator.comparingInt(Running::unread))
-                .toList();
+        boolean onlyRows = running.stream().allMatch(each -> each.task.isRow());
+        List<Running> batch = onlyRows
+                ? List.copyOf(running)
+                : running.stream()
+                        .sorted(Comparator.comparingInt(Running::unread))
+                        .toList();
         largestBatch = Math.max(largestBatch, batch.size());
         List<List<float[]>> logits;
         try {
-            logits = decoder.append(inputs(batch));
+            logits = decoder.append(inputs(batch, onlyRows));
         } catch (RuntimeException | Error e) {
             running.clear();
             batch.forEach(each -> each.task.fail(e));
@@ -228,13 +231,16 @@ final class BatchScheduler {
         loop.runEach(batch.size(), cost, i -> deliver(logits.get(i), batch.get(i).task));
     }
 
-    /** Each task gets at least one token. Prompts share the rest equally, and the shorter ones, first in the batch, pass on what they leave. */
-    private static List<LlamaDecoder.Input> inputs(List<Running> batch) {
-        int budget = batch.get(0).unread() == 1 ? SHARED_PREFILL_TOKENS : PREFILL_TOKENS;
+    /**
+     * Each task gets at least one token. Prompts share the rest equally, and the shorter ones, first in the batch, pass on what they
+     * leave. Among rows of files the oldest take all that they need, or a piece's longest row would end with the next piece.
+     */
+    private static List<LlamaDecoder.Input> inputs(List<Running> batch, boolean onlyRows) {
+        int budget = !onlyRows && batch.get(0).unread() == 1 ? SHARED_PREFILL_TOKENS : PREFILL_TOKENS;
         List<LlamaDecoder.Input> inputs = new ArrayList<>();
         for (Running each : batch) {
             int from = each.sequence.length();
-            int share = Math.max(1, budget / (batch.size() - inputs.size()));
+            int share = Math.max(1, onlyRows ? budget : budget / (batch.size() - inputs.size()));
             int to = Math.min(from + Math.min(each.unread(), share), each.task.firstWanted() + MAX_SCORED_TOKENS);
             budget -= each.unread() == 1 ? 0 : to - from;
             inputs.add(new LlamaDecoder.Input(

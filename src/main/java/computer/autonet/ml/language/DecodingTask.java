@@ -18,6 +18,7 @@ abstract sealed class DecodingTask permits CompletionTask, ScoringTask {
     private Object group = new Object();
     private int[] tokens;
     private int cachedTokens = Integer.MAX_VALUE;
+    private boolean row;
     private volatile int readTokens;
     private volatile boolean ended;
     private volatile @Nullable Throwable failure;
@@ -56,6 +57,15 @@ abstract sealed class DecodingTask permits CompletionTask, ScoringTask {
     /** Keeps the reply out of the prefix cache. Call it before the task is scheduled. */
     final void cacheOnlyPrompt() {
         cachedTokens = firstWanted() + 1;
+    }
+
+    /** Says that the caller waits for many tasks together, so that no single token is urgent. Call it before the task is scheduled. */
+    final void markAsRow() {
+        row = true;
+    }
+
+    final boolean isRow() {
+        return row;
     }
 
     /** The most tokens that the prefix cache keeps. A preempted task needs all of its own again. */

@@ -98,6 +98,7 @@ final class LlamaGenerator extends DecoderTokenizer implements TextGenerator {
         if (tasks.size() > 1) {
             // The rows of a file may share the start of their prompts, but none continues another's reply.
             tasks.forEach(DecodingTask::cacheOnlyPrompt);
+            tasks.forEach(DecodingTask::markAsRow);
             DecodingTask.sharePrefixes(tasks);
         }
         boolean complete = batch.runAll(tasks, cancelled);

@@ -8,6 +8,7 @@ import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.LogitAdjustments;
 import computer.autonet.port.language.OutputGrammar;
+import computer.autonet.port.language.TextGenerator;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -115,6 +116,35 @@ class BatchSchedulerTest {
         assertThat(statistics.reusedTokens()).isGreaterThan(200);
         assertThat(statistics.evictedPages()).isGreaterThan(pages);
         assertThat(statistics.preemptions()).isPositive();
+    }
+
+    @Test
+    void theLongestRowOfAPieceEndsBeforeMostRowsOfTheNextAndAllGetTheirOwnAnswers() {
+        BatchScheduler scheduler = scheduler(1_000);
+        List<int[]> prompts = IntStream.range(0, 100)
+                .mapToObj(row -> prompt(row == 19 ? 90 : 20, row))
+                .toList();
+        List<CompletionTask> rows = prompts.stream()
+                .map(tokens -> generator.completion(
+                        new TextGenerator.Prompt(tokens, exactly(3), Optional.empty(), Optional.empty())))
+                .toList();
+        rows.forEach(DecodingTask::markAsRow);
+        rows.forEach(scheduler::add);
+
+        while (!rows.get(19).hasEnded()) {
+            scheduler.step();
+        }
+        assertThat(rows.subList(20, 100)).filteredOn(DecodingTask::hasEnded).hasSizeLessThan(16);
+
+        while (!rows.stream().allMatch(DecodingTask::hasEnded)) {
+            scheduler.step();
+        }
+        for (int row = 0; row < rows.size(); row++) {
+            var alone = generator.completion(
+                    new TextGenerator.Prompt(prompts.get(row), exactly(3), Optional.empty(), Optional.empty()));
+            complete(scheduler(1_000), alone);
+            assertThat(results(rows.get(row))).hasSize(3).isEqualTo(results(alone));
+        }
     }
 
     /** Repeats, continues or branches off an earlier prompt with its answer. */
