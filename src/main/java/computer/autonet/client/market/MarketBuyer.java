@@ -5,7 +5,6 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.LruMap;
-import computer.autonet.base.ProcessId;
 import computer.autonet.client.Intent;
 import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
@@ -40,6 +39,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Buys answers on one tab from the cheapest provider that gives them (MARKET-11). Thread-safe; only {@link #send} does not block. */
 public final class MarketBuyer implements AutoCloseable {
@@ -60,7 +60,7 @@ public final class MarketBuyer implements AutoCloseable {
     private final SigningKey key;
     private final long tab;
     private final Hash account;
-    private final ProcessId court;
+    private final MarketTerms terms;
     private final boolean blobs;
     private final long timeoutMillis;
     private final long windowMillis;
@@ -82,6 +82,7 @@ public final class MarketBuyer implements AutoCloseable {
     private volatile Set<Hash> providers = Set.of();
     private Optional<MarketClient.Catalogue> cached = Optional.empty();
     private volatile long refreshMillis;
+    private volatile boolean sawOffers;
 
     /** Uses a tab that is open already. */
     public MarketBuyer(MarketClient market, SigningKey key, long tab) {
@@ -91,9 +92,8 @@ public final class MarketBuyer implements AutoCloseable {
         Observed<MarketState> now = market.observe(0);
         MarketTab open = now.state().tabs().get(tab);
         account = open == null ? key.identity().address() : open.buyer();
-        MarketTerms terms = market.confirmTerms(now.state());
+        terms = market.confirmTerms(now.state());
         proofs = new ProvedOffers(market);
-        court = terms.court();
         blobs = terms.blobPayloads();
         windowMillis = terms.windowMillis();
         timeoutMillis = terms.answerMillis() + MarketClient.PATIENCE_MILLIS;
@@ -169,7 +169,8 @@ public final class MarketBuyer implements AutoCloseable {
     }
 
     /**
-     * Tries the providers of a round in the order of their prices. At most one of them is paid.
+     * Tries the providers of a round in the order of their prices. At most one of them is paid. If those that this buyer has seen have
+     * left for a better-paid market, it waits for their return (SELL-09).
      *
      * @param round 0 for the best on offer
      * @throws RefusedException with the reason of the first provider if none answers
@@ -178,21 +179,32 @@ public final class MarketBuyer implements AutoCloseable {
         requireFollowing();
         Map<Hash, RefusedException> failures = new LinkedHashMap<>();
         var intent = new Intent();
-        for (Map.Entry<Hash, MarketProvider> provider : candidates(round, maxPrice)) {
-            Optional<PaidAnswer> answer = attempt(
-                    provider.getKey(),
-                    provider.getValue().offer(),
-                    Bytes.of(request),
-                    maxUnits,
-                    intent,
-                    why -> failures.put(provider.getKey(), why));
-            if (answer.isPresent()) {
-                avoided.answeredAfter(market, failures);
-                return answer.get();
+        Supplier<Optional<PaidAnswer>> askEach = () -> {
+            failures.clear();
+            for (Map.Entry<Hash, MarketProvider> provider : candidates(round, maxPrice)) {
+                Optional<PaidAnswer> answer = attempt(
+                        provider.getKey(),
+                        provider.getValue().offer(),
+                        Bytes.of(request),
+                        maxUnits,
+                        intent,
+                        why -> failures.put(provider.getKey(), why));
+                if (answer.isPresent()) {
+                    avoided.answeredAfter(market, failures);
+                    return answer;
+                }
             }
+            if (!failures.isEmpty()) {
+                refreshMillis = 0;
+            }
+            return Optional.empty();
+        };
+        Optional<PaidAnswer> answer = askEach.get();
+        if (answer.isEmpty() && sawOffers && OutbidSellers.awaitReturn(market, terms)) {
+            refreshMillis = 0;
+            answer = askEach.get();
         }
-        refreshMillis = 0;
-        throw failures.values().stream().findFirst().orElseGet(market::noProvider);
+        return answer.orElseThrow(() -> failures.values().stream().findFirst().orElseGet(market::noProvider));
     }
 
     /** A read costs the node more than a request does, so concurrent requests share one. */
@@ -218,12 +230,16 @@ public final class MarketBuyer implements AutoCloseable {
     private List<Map.Entry<Hash, MarketProvider>> candidates(int round, Optional<Amount> maxPrice) {
         MarketClient.Catalogue catalogue = catalogue();
         List<Map.Entry<Hash, MarketProvider>> offers = catalogue.offersOf(providers);
+        if (offers.isEmpty()) {
+            return offers;
+        }
+        sawOffers = true;
         var affordable = offers.stream()
                 .filter(row -> maxPrice.map(
                                 most -> most.covers(row.getValue().offer().price()))
                         .orElse(true))
                 .toList();
-        if (affordable.isEmpty() && !offers.isEmpty()) {
+        if (affordable.isEmpty()) {
             throw new RefusedException(
                     Code.INSUFFICIENT_FUNDS.name(),
                     "the lowest price is " + offers.get(0).getValue().offer().price() + " ATN per unit, and at most "
@@ -233,7 +249,7 @@ public final class MarketBuyer implements AutoCloseable {
         int wanted = round == 0 ? market.bestRound(catalogue, affordable) : round;
         return avoided.inTurn(
                 market,
-                court,
+                terms.court(),
                 affordable.stream()
                         .filter(row -> row.getValue().offer().round() == wanted)
                         .toList());

@@ -26,25 +26,26 @@ public final class DefaultPrice {
 
     /** At a market with these terms, which sells this function. Gas already follows the work, so a program costs the base price. */
     public static Amount of(MarketTerms terms, MarketFunction function) {
-        return followsModel(terms) && function instanceof MarketFunction.Model model
-                ? scaled(model.manifest())
-                : SellerPolicy.BASE_PRICE;
+        return followsModel(terms) ? withoutDiscount(function) : SellerPolicy.BASE_PRICE;
     }
 
     /** Reads what the market sells. It blocks. */
     public static Amount at(MarketClient market) {
-        MarketTerms terms = market.terms();
-        if (!followsModel(terms)) {
-            return SellerPolicy.BASE_PRICE;
+        return followsModel(market.terms()) ? withoutDiscount(market) : SellerPolicy.BASE_PRICE;
+    }
+
+    /** For what a market of rules version 6 sells. It blocks. */
+    public static Amount withoutDiscount(MarketClient market) {
+        Optional<SoldFunction> sold = market.terms().function();
+        if (sold.isEmpty()) {
+            return withoutDiscount(market.project().terms());
         }
-        Optional<SoldFunction> sold = terms.function();
-        if (sold.isPresent()) {
-            return of(
-                    terms,
-                    MarketFunction.parse(
-                            market.await(market.client().getBlob(sold.get().description(), MarketFunction.MAX_BYTES))));
-        }
-        return withoutDiscount(market.project().terms());
+        return withoutDiscount(MarketFunction.parse(
+                market.await(market.client().getBlob(sold.get().description(), MarketFunction.MAX_BYTES))));
+    }
+
+    private static Amount withoutDiscount(MarketFunction function) {
+        return function instanceof MarketFunction.Model model ? scaled(model.manifest()) : SellerPolicy.BASE_PRICE;
     }
 
     /** For a project's model, at a market of rules version 6. */

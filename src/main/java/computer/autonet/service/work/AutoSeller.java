@@ -237,7 +237,7 @@ final class AutoSeller implements AutoCloseable {
     }
 
     private boolean isOutbid(ServedMarket market) {
-        return policy.givesWay(market.terms())
+        return market.givesWay()
                 && (fullPriceWaits
                         || served.values().stream()
                                 .anyMatch(other -> other.hasPaidLately() && !policy.isDiscounted(other.terms())));
@@ -252,12 +252,17 @@ final class AutoSeller implements AutoCloseable {
             listed.confirmTerms();
             lease = models.open(market);
             Amount price = policy.price(listed.terms(), DefaultPrice.at(market));
+            // A discount saves nothing on the smallest models and on programs.
+            boolean givesWay = policy.givesWay(listed.terms())
+                    && !DefaultPrice.withoutDiscount(market).equals(SellerPolicy.BASE_PRICE);
             var listing = new InferenceProvider.Listing(price, stake, CAPACITY, 0);
             provider = new InferenceProvider(
                     market, key, listing, lease.models(), executor, line -> print("in", market.id(), line));
             provider.start();
             nextResumeMillis = 0;
-            served.put(market.id(), new ServedMarket(market, listed.state(), address, provider, lease, nowMillis()));
+            served.put(
+                    market.id(),
+                    new ServedMarket(market, listed.state(), address, provider, lease, givesWay, nowMillis()));
             hold(market.id()).said = "";
         } catch (RuntimeException | LinkageError e) {
             if (provider != null) {

@@ -52,6 +52,7 @@ final class ServedMarket implements AutoCloseable {
     private final ModelPool.Lease models;
     private final long joinedMillis;
     private final MarketTerms terms;
+    private final boolean givesWay;
 
     private long activeMillis;
     private long fundedMillis;
@@ -69,7 +70,9 @@ final class ServedMarket implements AutoCloseable {
             Hash address,
             InferenceProvider provider,
             ModelPool.Lease models,
+            boolean givesWay,
             long nowMillis) {
+        this.givesWay = givesWay;
         this.market = market;
         this.address = address;
         this.provider = provider;
@@ -93,6 +96,11 @@ final class ServedMarket implements AutoCloseable {
 
     MarketTerms terms() {
         return terms;
+    }
+
+    /** Whether the seller leaves it early for a market that pays the full price (SELL-09). */
+    boolean givesWay() {
+        return givesWay;
     }
 
     /** Whether the last review found requests pending. */

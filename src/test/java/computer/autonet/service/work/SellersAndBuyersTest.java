@@ -189,6 +189,38 @@ class SellersAndBuyersTest {
         assertThat(worker.serves(full)).isTrue();
     }
 
+    @Test
+    void sell09ARequestWaitsForASellerThatLeftForTheFullPriceAndIsPaidOnce() {
+        Machine worker = net.worker(1, "", HONEST);
+        MarketClient cheap = discounted(bertBase());
+        MarketClient full = net.market(bertBase());
+        MarketBuyer thrifty = fund(cheap);
+        Map<MarketClient, MarketBuyer> buyers = Map.of(cheap, thrifty, full, fund(full));
+        net.run(4);
+        servedSteps(worker, cheap, buyers, 12);
+        assertThat(worker.serves(cheap)).isFalse();
+        Amount before = Tables.at(cheap.state().tabs(), thrifty.tab()).available();
+
+        for (int second = 10; second <= 300; second += 10) {
+            net.network.clock.after(second * 1_000L).execute(worker.seller::turn);
+        }
+        Amount cost = thrifty.ask(ROW, 1).cost();
+
+        assertThat(cost).hasToString("0.00001");
+        assertThat(Tables.at(cheap.state().tabs(), thrifty.tab()).available()).isEqualTo(before.minus(cost));
+    }
+
+    @Test
+    void sell09ADiscountThatSavesNothingCostsNoTime() {
+        Machine worker = net.worker(1, "", HONEST);
+        MarketClient small = discounted(net.function(Map.of()));
+        MarketClient full = net.market(bertBase());
+        Map<MarketClient, MarketBuyer> buyers = Map.of(small, fund(small), full, fund(full));
+        net.run(4);
+
+        assertThat(servedSteps(worker, small, buyers, 30)).isEqualTo(30);
+    }
+
     /** Each buyer asks every ten seconds while it has the seller. Returns in how many of those steps {@code counted} had it. */
     private int servedSteps(Machine seller, MarketClient counted, Map<MarketClient, MarketBuyer> buyers, int steps) {
         int served = 0;
