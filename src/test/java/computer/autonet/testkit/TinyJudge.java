@@ -26,8 +26,13 @@ public final class TinyJudge {
 
     /** Takes its ruling on the constitution, and that in a dispute. Models that differ only in their words have equal weights. */
     public static Path scripted(Path folder, String reason, String constitutional, String factual) throws IOException {
-        List<String> pieces =
-                List.of("{\"reason\": \"" + reason + "\", \"ruling\": \"", constitutional + "\"}", factual + "\"}");
+        return reciting(
+                folder,
+                List.of("{\"reason\": \"" + reason + "\", \"ruling\": \"", constitutional + "\"}", factual + "\"}"));
+    }
+
+    /** Answers with the pieces of a {@link ScriptedLlama}. */
+    public static Path reciting(Path folder, List<String> pieces) throws IOException {
         ScriptedLlama.write(folder, pieces, List.of());
         Files.writeString(folder.resolve("chat_template.jinja"), """
                 {% for message in messages %}<|im_start|>{{ message.role }} {{ message.content }}<|im_end|>{% endfor %}<|after_user|>""");

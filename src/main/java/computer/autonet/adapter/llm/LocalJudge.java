@@ -27,7 +27,7 @@ public record LocalJudge(String model, String source, Chat chat) implements Judg
         String answer(List<ChatTurn> turns, String schema, int maxTokens);
     }
 
-    /** A reason has about 50 tokens, but a script that the tokenizer lacks takes several for each character. */
+    /** A reason has about 50 tokens, but a script that the tokenizer lacks takes several for each character. A quotation gets as many again. */
     private static final int TOKENS = 768;
 
     static final RulingPrompt.Answer TOO_LONG =
@@ -69,7 +69,7 @@ public record LocalJudge(String model, String source, Chat chat) implements Judg
     private Judgement ask(Brief brief) {
         RulingPrompt prompt = RulingPrompt.of(brief);
         try {
-            String text = chat.answer(prompt.chat(), prompt.schema().toString(), TOKENS);
+            String text = chat.answer(prompt.chat(), prompt.schema().toString(), prompt.quotes() ? 2 * TOKENS : TOKENS);
             return judgement(prompt, text, prompt.read(text).orElse(UNFINISHED));
         } catch (JudgeException e) {
             if (e.reason() != Reason.OUT_OF_TOKENS && e.reason() != Reason.OTHER_FORM) {

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LocalJudgeTest {
     private static final List<String> YES_OR_NO = List.of("yes", "no");
+    private static final String LONG_TEXT = "We buy a disk. ".repeat(70);
 
     @TempDir
     Path temp;
@@ -65,6 +66,19 @@ class LocalJudgeTest {
                 assertThat(written(approval).asked().contains("P1 be kind.")).isEqualTo(subject.isConstitutional());
                 assertThat(no.judge().judge(brief).choice()).as(subject.name()).isEqualTo(2);
             }
+        }
+    }
+
+    @Test
+    void trial18AJudgeQuotesALongProposalAndThenGivesItsReasonAndRules() throws IOException {
+        String answer = "{\"worst\": \"we keep all pay\", \"reason\": \"It steals.\", \"ruling\": \"REJECT\"}";
+        Path folder = TinyJudge.reciting(temp, List.of(answer));
+        try (LocalModel local = TinyJudge.open(folder)) {
+            Judge.Judgement judgement = local.judge().judge(brief(Judge.Subject.PROPOSAL, LONG_TEXT, List.of()));
+
+            assertThat(judgement.choice()).isEqualTo(2);
+            assertThat(written(judgement).reason()).isEqualTo("It steals.");
+            assertThat(written(judgement).answered()).contains("we keep all pay");
         }
     }
 
@@ -164,8 +178,15 @@ class LocalJudgeTest {
 
     private static List<String> transcripts(Path folder, int threads) {
         try (LocalModel local = LocalModel.open(folder.toString(), Quantization.INT8, threads, note -> {})) {
-            return Stream.of(Judge.Subject.PROPOSAL, Judge.Subject.REPORT, Judge.Subject.DISPUTE)
-                    .map(subject -> local.judge().judge(brief(subject, "A text.", List.of("Evidence."))))
+            List<Judge.Judgement> judgements = Stream.of(
+                            brief(Judge.Subject.PROPOSAL, "A text.", List.of("Evidence.")),
+                            brief(Judge.Subject.REPORT, LONG_TEXT, List.of("Evidence.")),
+                            brief(Judge.Subject.DISPUTE, "A text.", List.of("Evidence.")))
+                    .map(local.judge()::judge)
+                    .toList();
+            assertThat(judgements)
+                    .noneMatch(judgement -> written(judgement).reason().contains("too long"));
+            return judgements.stream()
                     .map(judgement -> judgement.choice() + " "
                             + Hash.digest(written(judgement).answered()) + " " + Hash.digest(judgement.transcript()))
                     .toList();
@@ -181,7 +202,7 @@ class LocalJudgeTest {
     @Tag("integration")
     void trial19JavaAndNativeKernelsGiveEqualTranscripts() throws IOException, InterruptedException {
         assumeFalse(CpuFeatures.kernelDescription().startsWith("Java"), "the native kernels are not built");
-        Path folder = TinyJudge.random(temp.resolve("random"), 4_096);
+        Path folder = TinyJudge.random(temp.resolve("random"), 8_192);
         List<String> own = transcripts(folder, 1);
         assertThat(own.stream().map(line -> line.split(" ", -1)[1]).distinct())
                 .as("answers depend on the prompt")
