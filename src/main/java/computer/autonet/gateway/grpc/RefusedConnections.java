@@ -11,7 +11,7 @@ import org.apache.pekko.stream.scaladsl.Flow;
 import org.apache.pekko.stream.scaladsl.Tcp.IncomingConnection;
 
 /**
- * Closes an HTTP/2 connection after a protocol error, as section 5.4.1 of RFC 9113 requires. Pekko HTTP 1.4 only sends GOAWAY and
+ * Closes an HTTP/2 connection after a malformed frame or oversized headers, as section 5.4.1 of RFC 9113 requires. Pekko HTTP 1.4 only sends GOAWAY and
  * stops reading, so a client that is still sending blocks. Its telemetry interface is the only access to such a connection's bytes;
  * cluster.conf names this class for it.
  */
