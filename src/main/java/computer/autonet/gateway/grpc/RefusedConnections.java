@@ -1,8 +1,8 @@
 package computer.autonet.gateway.grpc;
 
+import computer.autonet.process.pekko.PekkoInternals;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.http.impl.engine.http2.TelemetrySpi;
 import org.apache.pekko.http.scaladsl.model.HttpRequest;
 import org.apache.pekko.http.scaladsl.model.HttpResponse;
 import org.apache.pekko.stream.OverflowStrategy;
@@ -15,7 +15,7 @@ import org.apache.pekko.stream.scaladsl.Tcp.IncomingConnection;
  * stops reading, so a client that is still sending blocks. Its telemetry interface is the only access to such a connection's bytes;
  * cluster.conf names this class for it.
  */
-public final class RefusedConnections implements TelemetrySpi {
+public final class RefusedConnections implements PekkoInternals.Http2Telemetry {
     /** Pekko looks for a constructor with this parameter. */
     public RefusedConnections(ActorSystem unused) {}
 

@@ -11,6 +11,7 @@ import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ReceiveTimeout;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.ShardCoordinator$RebalanceWorker$ShardRegionTerminated;
+import org.apache.pekko.http.impl.engine.http2.TelemetrySpi;
 import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.SelectedSnapshot;
@@ -31,6 +32,9 @@ public final class PekkoInternals {
             List.of("Remember entities store", "Async write timed out");
 
     static final String REMOTING_TERMINATOR = "/system/remoting-terminator";
+
+    /** What {@code pekko.http.http2-telemetry-class} must implement. Pekko silently ignores a class that does not fit, which {@code HeaderLimitTest} would show. */
+    public interface Http2Telemetry extends TelemetrySpi {}
 
     private PekkoInternals() {}
 
