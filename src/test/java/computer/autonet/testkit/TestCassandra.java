@@ -1,5 +1,6 @@
 package computer.autonet.testkit;
 
+import com.datastax.oss.driver.api.core.CqlSession;
 import computer.autonet.adapter.cassandra.CassandraServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,8 +13,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The one Cassandra node of a test run, started when the first test asks and ended with the JVM. Users keep to keyspaces of their own. */
+/**
+ * The Cassandra node that a JVM's tests share. It starts on first use, and ends with the JVM. Each test uses its own keyspaces, and
+ * only the newest {@value #KEPT_KEYSPACES} are kept.
+ */
 public final class TestCassandra {
+    /** A network's tables take over 10 MB of the node's heap even when idle, so about twenty keyspaces fill it. */
+    static final int KEPT_KEYSPACES = 8;
+
     private static @Nullable CassandraServer shared;
 
     private TestCassandra() {}
@@ -34,7 +41,29 @@ public final class TestCassandra {
             shared = started;
             known = started;
         }
+        dropOldKeyspaces(known);
         return known;
+    }
+
+    /** Lists folders, because a test may have stopped the node. */
+    private static void dropOldKeyspaces(CassandraServer server) throws IOException {
+        List<Path> old;
+        try (Stream<Path> keyspaces = Files.list(server.log().resolveSibling("data"))) {
+            old = keyspaces
+                    .filter(folder -> !folder.getFileName().toString().startsWith("system"))
+                    .sorted(Comparator.comparingLong(folder -> -folder.toFile().lastModified()))
+                    .skip(KEPT_KEYSPACES)
+                    .toList();
+        }
+        if (old.isEmpty()) {
+            return;
+        }
+        try (CqlSession session = server.session()) {
+            for (Path folder : old) {
+                session.execute("DROP KEYSPACE IF EXISTS \"" + folder.getFileName() + "\"");
+                delete(folder);
+            }
+        }
     }
 
     /** A database of three nodes of its own, started one after the other; whoever asks for it ends them. */
