@@ -125,6 +125,9 @@ class StallTest {
                     .isLessThanOrEqualTo(most);
         });
         TinyProject.requireCommitteeChargedNoneBut(client, stopped.keySet());
+        assertThat(cluster.nodes.get(ASKED).said("rejoining"))
+                .as("removals of the node that never paused:%n%s", cluster.log(ThreeNodes.NAMES.get(0)))
+                .isZero();
         assertThat(cluster.metrics(ASKED))
                 .containsPattern("(?m)^autonet_atn_total\\{flow=\"staked\"} [1-9]")
                 .containsPattern("(?m)^autonet_atn_total\\{flow=\"earned\"} [1-9]");

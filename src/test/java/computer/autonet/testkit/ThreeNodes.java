@@ -466,7 +466,7 @@ public final class ThreeNodes implements AutoCloseable {
     }
 
     /** What a node's libraries warned of. */
-    private String log(String name) throws IOException {
+    public String log(String name) throws IOException {
         return Files.readString(data(NAMES.indexOf(name)).resolve("node.log"));
     }
 

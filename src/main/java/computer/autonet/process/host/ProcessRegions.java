@@ -145,6 +145,7 @@ public final class ProcessRegions implements Routes {
             regions.regions.put(kind.kind(), sharding.init(entity));
         }
         PlacementRetries.start(system, settings.role());
+        WakingMembers.start(system);
         RegionWatch.start(system, regions.regions.values());
         EmptyRegions.endWhenLeaving(
                 system.classicSystem(),

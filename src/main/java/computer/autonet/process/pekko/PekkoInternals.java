@@ -4,19 +4,26 @@ import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.ReceiveTimeout;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.ClusterEvent;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.sharding.ShardCoordinator$RebalanceWorker$ShardRegionTerminated;
+import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.http.impl.engine.http2.TelemetrySpi;
 import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotProtocol;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.OptionConverters;
 
 /**
@@ -32,6 +39,7 @@ public final class PekkoInternals {
             List.of("Remember entities store", "Async write timed out");
 
     static final String REMOTING_TERMINATOR = "/system/remoting-terminator";
+    static final String DOWNING_PROVIDER = "/system/cluster/core/daemon/downingProvider";
 
     /** What {@code pekko.http.http2-telemetry-class} must implement. Pekko silently ignores a class that does not fit, which {@code HeaderLimitTest} would show. */
     public interface Http2Telemetry extends TelemetrySpi {}
@@ -57,6 +65,19 @@ public final class PekkoInternals {
                 system,
                 coordinator(entityType) + "/*",
                 new ShardCoordinator$RebalanceWorker$ShardRegionTerminated(region));
+    }
+
+    /** The members that have seen the current gossip, if the event reports them; otherwise none. */
+    public static Set<Address> gossipSeenBy(ClusterEvent.ClusterDomainEvent event) {
+        return event instanceof ClusterEvent.SeenChanged seen ? CollectionConverters.asJava(seen.seenBy()) : Set.of();
+    }
+
+    /** Restarts the split-brain resolver's wait of {@code stable-after}, by repeating that this member is up (NODE-27). */
+    public static void postponeDowning(ActorSystem<?> system) {
+        Member self = Cluster.get(system).selfMember();
+        if (self.status().equals(MemberStatus.up())) {
+            tell(system, DOWNING_PROVIDER, new ClusterEvent.MemberUp(self));
+        }
     }
 
     /** Lets a terminating system end without waiting for its connections to close. */

@@ -37,6 +37,7 @@ class PekkoInternalsTest {
                 pekko.actor.provider = cluster
                 pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 pekko.cluster { roles = [host], jmx.enabled = off }
+                pekko.cluster.downing-provider-class = "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider"
                 pekko.coordinated-shutdown.run-by-actor-system-terminate = off
                 pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off
                 """).withFallback(ConfigFactory.defaultReference()));
@@ -48,6 +49,7 @@ class PekkoInternalsTest {
                             .withRole("host"));
             for (String path : List.of(
                     PekkoInternals.REMOTING_TERMINATOR,
+                    PekkoInternals.DOWNING_PROVIDER,
                     PekkoInternals.replicator("host"),
                     PekkoInternals.coordinator("account"))) {
                 Patience.await(
@@ -71,6 +73,7 @@ class PekkoInternalsTest {
         "cluster/ddata/Replicator, WriteAggregator",
         "cluster/ddata/WriteAggregator$$anonfun$receive$, actor/ReceiveTimeout$",
         "cluster/ddata/ReadAggregator$$anonfun$receive$, actor/ReceiveTimeout$",
+        "cluster/sbr/SplitBrainResolverBase$$anonfun$receive$, ClusterEvent$MemberUp",
         "cluster/sharding/ShardCoordinator, rebalanceWorkerProps",
         "cluster/sharding/ShardCoordinator$RebalanceWorker$$anonfun$stoppingShard$, RebalanceWorker$ShardRegionTerminated",
         "remote/RemoteActorRefProvider$RemotingTerminator$$anonfun$, pekko/Done$"

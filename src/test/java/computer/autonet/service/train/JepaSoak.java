@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Trains an encoder with default options, and compares it with its untrained start and raw pixels as {@code train --probe} does. The
+ * Trains an encoder with default options, and compares it with its untrained start and raw pixels, as train --probe does. The
  * properties {@code autonet.jepa.model} and {@code autonet.jepa.data} choose another family, or only one data set.
  */
 @Tag("soak")
