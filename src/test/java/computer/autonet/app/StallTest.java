@@ -125,8 +125,12 @@ class StallTest {
                     .isLessThanOrEqualTo(most);
         });
         TinyProject.requireCommitteeChargedNoneBut(client, stopped.keySet());
+        var logs = new StringBuilder();
+        for (String name : ThreeNodes.NAMES) {
+            logs.append(cluster.log(name));
+        }
         assertThat(cluster.nodes.get(ASKED).said("rejoining"))
-                .as("removals of the node that never paused:%n%s", cluster.log(ThreeNodes.NAMES.get(0)))
+                .as("removals of the node that never paused:%n%s", logs)
                 .isZero();
         assertThat(cluster.metrics(ASKED))
                 .containsPattern("(?m)^autonet_atn_total\\{flow=\"staked\"} [1-9]")

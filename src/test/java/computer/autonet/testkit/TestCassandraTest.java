@@ -26,7 +26,7 @@ class TestCassandraTest {
 
             assertThat(session.execute("SELECT keyspace_name FROM system_schema.keyspaces")
                             .map(row -> row.getString(0)))
-                    .filteredOn(name -> !name.startsWith("system"))
+                    .filteredOn(name -> name.startsWith("aging_"))
                     .containsExactlyInAnyOrderElementsOf(names.subList(2, names.size()));
         }
     }

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.ClusterEvent.ClusterDomainEvent;
 import org.apache.pekko.cluster.ClusterEvent.MemberRemoved;
@@ -41,7 +41,9 @@ final class WakingMembers {
                 return Behaviors.same();
             });
         });
-        system.systemActorOf(watch, "autonet-waking-members", Props.empty());
+        // The resolver gets the same events, and may decide until this actor has reacted.
+        system.systemActorOf(
+                watch, "autonet-waking-members", DispatcherSelector.fromConfig(PekkoInternals.INTERNAL_DISPATCHER));
     }
 
     private void observe(ClusterDomainEvent event) {

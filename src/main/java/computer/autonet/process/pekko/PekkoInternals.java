@@ -38,6 +38,9 @@ public final class PekkoInternals {
     public static final List<String> ENTITY_STORE_FAILURES =
             List.of("Remember entities store", "Async write timed out");
 
+    /** Runs the cluster's own actors, so the application's work does not delay it. */
+    public static final String INTERNAL_DISPATCHER = "pekko.actor.internal-dispatcher";
+
     static final String REMOTING_TERMINATOR = "/system/remoting-terminator";
     static final String DOWNING_PROVIDER = "/system/cluster/core/daemon/downingProvider";
 
@@ -72,11 +75,13 @@ public final class PekkoInternals {
         return event instanceof ClusterEvent.SeenChanged seen ? CollectionConverters.asJava(seen.seenBy()) : Set.of();
     }
 
-    /** Restarts the split-brain resolver's wait of {@code stable-after}, by repeating that this member is up (NODE-27). */
+    /** Restarts the split-brain resolver's wait of {@code stable-after}, by repeating that some member is up (NODE-27). */
     public static void postponeDowning(ActorSystem<?> system) {
-        Member self = Cluster.get(system).selfMember();
-        if (self.status().equals(MemberStatus.up())) {
-            tell(system, DOWNING_PROVIDER, new ClusterEvent.MemberUp(self));
+        for (Member member : Cluster.get(system).state().getMembers()) {
+            if (member.status().equals(MemberStatus.up())) {
+                tell(system, DOWNING_PROVIDER, new ClusterEvent.MemberUp(member));
+                return;
+            }
         }
     }
 

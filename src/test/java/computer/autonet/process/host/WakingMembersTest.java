@@ -78,9 +78,7 @@ class WakingMembersTest {
         systems.forEach(WakingMembers::start);
 
         wakeForTheLeaderOnly();
-        // Pekko alone has decided by now.
-        pause(STABLE_SECONDS / 2 + 1);
-        UNREACHABLE.clear();
+        wakeForAll();
 
         Patience.await(
                 "all are reachable",
@@ -106,9 +104,16 @@ class WakingMembersTest {
         start();
 
         wakeForTheLeaderOnly();
-        pause(STABLE_SECONDS / 2 + 1);
+        wakeForAll();
 
-        assertThat(membersUp(0)).isEqualTo(1);
+        Patience.await("only the leader is left", 30, () -> membersUp(0) == 1);
+        assertThat(cluster(0).selfMember().status()).isEqualTo(MemberStatus.up());
+    }
+
+    /** Two seconds after Pekko alone decides, and two before a postponed decision. */
+    private static void wakeForAll() throws InterruptedException {
+        pause(STABLE_SECONDS / 2 + 2);
+        UNREACHABLE.clear();
     }
 
     /** Both others mark member 1 unreachable. Late in the resolver's wait, the leader reaches it again. */
