@@ -15,13 +15,17 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Measures the steps that solvers save with LoRA on SmolLM2-135M; 100 CPU minutes, and resumable. It always uses one seed and runs
- * to its end. Delete {@code ~/.cache/autonet/lora} to train again.
+ * to its end. Delete {@code ~/.cache/autonet/lora} to train again. {@code -Dautonet.soak.solvers=8} repeats only the recorded run
+ * with that many solvers, without the search for recipes.
  */
 @Tag("soak")
 class LoraSoak {
+    private static final String SOLVERS = "autonet.soak.solvers";
     private static final long SEED = 1;
     private static final int BASELINE_STEPS = 1_024;
 
@@ -78,6 +82,7 @@ class LoraSoak {
     }
 
     @Test
+    @DisabledIfSystemProperty(named = SOLVERS, matches = ".+", disabledReason = "only one recorded run is repeated")
     void theDefaultsAreTheBestRecipeAndTakeTheRecordedSteps() {
         var workload = new LoraWorkload(LoraScaling.WINDOW, SEED);
         Hyperparameters baseline = best(workload, 1, BASELINES);
@@ -98,6 +103,7 @@ class LoraSoak {
     }
 
     @Test
+    @DisabledIfSystemProperty(named = SOLVERS, matches = ".+", disabledReason = "only one recorded run is repeated")
     void theTimedBaselineHasTheLargestBatchWithASimilarLoss() {
         var workload = new LoraWorkload(LoraScaling.WINDOW, SEED);
         Hyperparameters baseline = best(workload, 1, BASELINES);
@@ -113,6 +119,7 @@ class LoraSoak {
     }
 
     @Test
+    @DisabledIfSystemProperty(named = SOLVERS, matches = ".+", disabledReason = "only one recorded run is repeated")
     void fourSolversNeedALowerRateThanEight() {
         var workload = new LoraWorkload(LoraScaling.WINDOW, SEED);
 
@@ -121,12 +128,26 @@ class LoraSoak {
     }
 
     @Test
+    @DisabledIfSystemProperty(named = SOLVERS, matches = ".+", disabledReason = "only one recorded run is repeated")
     void theSmallestRunWithMomentumAlsoGainsAtTheDefaultWindow() {
         var workload = new LoraWorkload(LoraCosts.DEFAULT_WINDOW, SEED);
         Hyperparameters chosen = SimulatedJob.defaults(workload.manifest(), 4, 6, 12, LoraCosts.DEFAULT_BATCH);
         Hyperparameters plain = new Hyperparameters(6, 12, LoraCosts.DEFAULT_BATCH, 4_000, 12).withEightBitUpdates();
 
         assertThat(tuningLoss(workload, 4, chosen)).isLessThan(tuningLoss(workload, 4, plain));
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = SOLVERS, matches = ".+", disabledReason = "all recorded runs are repeated")
+    void oneRecordedRunReachesTheSameLossAgain() {
+        int solvers = Integer.parseInt(System.getProperty(SOLVERS));
+        assertThat(solvers).as(SOLVERS).isIn(LENGTHS.keySet());
+        var workload = new LoraWorkload(LoraScaling.WINDOW, SEED);
+        EncodedExamples test = testSet(workload);
+        double[] target = workload.testLosses(test, 1, BATCHED.get(BATCHED.size() - 1));
+        System.out.printf(Locale.ROOT, "autonet.soak the timed baseline: test loss %.4f%n", roundedMean(target));
+
+        assertThat(run(workload, test, solvers, LENGTHS.get(solvers), target)).isIn(LoraScaling.MEASURED.runs());
     }
 
     private static Hyperparameters best(LoraWorkload workload, int solvers, List<Hyperparameters> recipes) {
