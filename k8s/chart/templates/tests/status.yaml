@@ -19,6 +19,7 @@ spec:
       imagePullPolicy: {{ .Values.image.pullPolicy }}
       args: {{ prepend (fromJsonArray (include "autonet.gatewayArguments" .)) "status" | toJson }}
       securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
-      resources: {requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 256Mi}}
+      # The JVM copies most of the image's class archive into memory, beside its heap.
+      resources: {requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 512Mi}}
       volumeMounts: {{ include "autonet.clientMount" . | default "[]" | nindent 8 }}
   volumes: {{ include "autonet.clientVolume" . | default "[]" | nindent 4 }}

@@ -437,6 +437,9 @@ class KubernetesTest {
                     kubernetes.signal("apiserver", "CONT");
                 });
                 assertThat(rounds.published()).isEqualTo(ROUNDS);
+                // Kubernetes restarts such a container, so no other step would notice.
+                assertThat(kubernetes.does("kubectl", "-n", SPACE, "get", "pods", "-o", "jsonpath={..reason}"))
+                        .doesNotContain("OOMKilled");
             }
             Payments.stop(senders);
             System.out.println(senders.stream().mapToInt(Payments::count).sum() + " payments acknowledged");
