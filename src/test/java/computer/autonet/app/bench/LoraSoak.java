@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -142,12 +143,13 @@ class LoraSoak {
     void oneRecordedRunReachesTheSameLossAgain() {
         int solvers = Integer.parseInt(System.getProperty(SOLVERS));
         assertThat(solvers).as(SOLVERS).isIn(LENGTHS.keySet());
+        int rounds = Objects.requireNonNull(LENGTHS.get(solvers));
         var workload = new LoraWorkload(LoraScaling.WINDOW, SEED);
         EncodedExamples test = testSet(workload);
         double[] target = workload.testLosses(test, 1, BATCHED.get(BATCHED.size() - 1));
         System.out.printf(Locale.ROOT, "autonet.soak the timed baseline: test loss %.4f%n", roundedMean(target));
 
-        assertThat(run(workload, test, solvers, LENGTHS.get(solvers), target)).isIn(LoraScaling.MEASURED.runs());
+        assertThat(run(workload, test, solvers, rounds, target)).isIn(LoraScaling.MEASURED.runs());
     }
 
     private static Hyperparameters best(LoraWorkload workload, int solvers, List<Hyperparameters> recipes) {
