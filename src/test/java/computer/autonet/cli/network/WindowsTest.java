@@ -123,10 +123,25 @@ class WindowsTest {
     }
 
     private void assertSameFiles(String model, List<String> files) {
-        assertThat(files)
-                .isNotEmpty()
-                .allSatisfy(file -> assertThat(onWindows.resolve(model).resolve(file))
-                        .hasSameBinaryContentAs(onLinux.resolve(model).resolve(file)));
+        assertThat(files).isNotEmpty().allSatisfy(file -> {
+            Path windows = onWindows.resolve(model).resolve(file);
+            Path linux = onLinux.resolve(model).resolve(file);
+            if (file.equals("README.md") || file.equals("training.intoto.json")) {
+                assertThat(withoutPay(windows)).isEqualTo(withoutPay(linux));
+            } else {
+                assertThat(windows).hasSameBinaryContentAs(linux);
+            }
+        });
+    }
+
+    /**
+     * The order of messages, which a restart can change, decides which coordinator is drawn and paid for a check. The record also has two
+     * digests of the card, which lists that pay.
+     */
+    private static String withoutPay(Path file) throws IOException {
+        return Files.readString(file)
+                .replaceAll("[0-9.]+ ATN", "PAY")
+                .replaceAll("(?s)(\"README.md\"|\"cardBody\").*?[0-9a-f]{64}", "$1");
     }
 
     @Test
