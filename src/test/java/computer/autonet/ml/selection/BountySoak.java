@@ -12,14 +12,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The figures of bench bounty. A trial measures the seeds 1 to 3, and three further ones: 10 to 12 in trial 1. */
+/**
+ * The figures of bench bounty. A trial measures the seeds 1 to 3, and three further ones: 10 to 12 in trial 1. For a shorter
+ * run, {@code -Dautonet.soak.splits=N} uses only the first N of these seeds.
+ */
 @Tag("soak")
 class BountySoak {
+    private static final int SPLITS = Integer.getInteger("autonet.soak.splits", 6);
+
     @Test
     void theSharePaidFollowsTheLossThatIsRemoved(@TempDir Path scratch) throws Exception {
         Campaign.run("bounty", trial -> {
             int first = 3 * (int) trial + 7;
-            List<Integer> seeds = List.of(1, 2, 3, first, first + 1, first + 2);
+            List<Integer> seeds = List.of(1, 2, 3, first, first + 1, first + 2).subList(0, SPLITS);
             Map<String, Double> figures = new TreeMap<>();
             BountyFigures few =
                     BountyFigures.measure(BountyData.load(scratch, BountyFigures.FEW_ROWS, seeds), List.of(), false);
