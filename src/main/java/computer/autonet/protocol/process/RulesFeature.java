@@ -35,6 +35,7 @@ public enum RulesFeature {
     FEDERATIONS(3, "a federation"),
     FUNCTION_MARKETS(5, "a market for a function or with payloads in blobs"),
     HEAD_START(4, "a head start for solvers"),
+    HELD_OUT_SPEED_LIMIT(6, "a speed limit for the largest held-out sets"),
     IDLE_CHECKPOINTS(5, "a checkpoint of an idle network"),
     HYBRID_SIGNATURES(5, "a hybrid key"),
     JOINING_TIME(4, "a joining time"),

@@ -2,14 +2,16 @@ package computer.autonet.engine.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.ml.selection.BountyRecipe;
 import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.testkit.TinyBounty;
 import java.time.Duration;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** WORK-25: where solvers bring their own data, a coordinator also counts the evaluation of their updates. */
@@ -35,15 +37,16 @@ class HeldOutSpeedTest {
         }
     }
 
-    @Test
-    void aCoordinatorWhoseOperatorNamedTheProjectStakesWithAWarning() {
-        try (var town = new Town(1, 2, 3)) {
+    @ParameterizedTest
+    @CsvSource({"6, false", "5, false", "5, true"})
+    void aSlowCoordinatorStakesWithAWarningInANamedProjectOrUnderEarlierRules(int rulesVersion, boolean automatic) {
+        try (var town = new Town(KnownVersions.latest().with(Parameter.RULES_VERSION, rulesVersion), 1, 2, 3)) {
             BountyRecipe recipe = TinyBounty.recipe("mlp", ROWS);
             town.project = town.found(recipe.plan(), recipe.initial().parameters(), 1, 2, 3, true, 1, 0);
             var machine = new TinyBounty.DirectTrainer();
             machine.exampleTime = Duration.ofMillis(4);
             WorkEngine engine = town.engine(new Town.Folder(), machine);
-            engine.joins(false);
+            engine.joins(automatic);
 
             engine.coordinator(Town.key(13), town.project, Town.STAKE, Duties.OWED);
             town.await(state -> !state.roster().isEmpty());

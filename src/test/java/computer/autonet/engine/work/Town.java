@@ -27,6 +27,7 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
@@ -118,19 +119,30 @@ public final class Town implements AutoCloseable {
             int truths,
             int samples,
             long privateWeight) {
+        this(name, KnownVersions.latest(), rounds, solvers, coordinators, privateData, truths, samples, privateWeight);
+    }
+
+    Town(Law law, int rounds, int solvers, int coordinators) {
+        this("town", law, rounds, solvers, coordinators, false, 1, 0, ProjectTerms.USUAL_SHARE);
+    }
+
+    private Town(
+            String name,
+            Law law,
+            int rounds,
+            int solvers,
+            int coordinators,
+            boolean privateData,
+            int truths,
+            int samples,
+            long privateWeight) {
         this.privateWeight = privateWeight;
         var allocations = new TreeMap<Identity, Amount>();
         for (int i = 0; i < PEOPLE; i++) {
             allocations.put(key(i).identity(), Amount.ofTokens(10_000));
         }
         genesis = new Genesis(
-                name,
-                KnownVersions.latest(),
-                1_000_000,
-                allocations,
-                Tables.empty(),
-                key(PEOPLE).identity(),
-                List.of());
+                name, law, 1_000_000, allocations, Tables.empty(), key(PEOPLE).identity(), List.of());
         network = new VirtualNetwork(genesis);
         executor = network.clock;
         trainer = new SoftmaxTrainer(executor);

@@ -6,6 +6,7 @@ import computer.autonet.engine.work.training.SharedResults.TimingRun;
 import computer.autonet.port.training.ModelTiming;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
 import java.time.Duration;
@@ -38,7 +39,7 @@ public final class SpeedCheck {
         NONE,
         /** Its operator has named the project, and may know its data. So a limit that only the largest sets exceed is a warning. */
         CHOSEN_PROJECT,
-        /** It meets every limit, or does not stake. */
+        /** It meets every limit, or does not stake. Before rules version 6, it is treated as {@link #CHOSEN_PROJECT}. */
         ANY_PROJECT
     }
 
@@ -96,7 +97,7 @@ public final class SpeedCheck {
         }
         return context.network().law().thenApply(law -> {
             TimeLimit largestSets = TimeLimit.ofEvaluation(terms, law, times);
-            if (mode == Mode.ANY_PROJECT) {
+            if (mode == Mode.ANY_PROJECT && RulesFeature.HELD_OUT_SPEED_LIMIT.isEnacted(law)) {
                 return Stream.concat(limits.stream(), Stream.of(largestSets)).toList();
             }
             if (largestSets.isMissed() && !reported.get()) {
