@@ -19,6 +19,9 @@ public final class ImageMain {
     /** The JVM rounds its heap up to whole regions or pages. */
     private static final long HEAP_ROUNDING = 32 << 20;
 
+    /** Each JVM that moves the class archive to a random address copies about 150 MB of it. Below this limit only the first does. */
+    private static final long ROOM_FOR_TWO_ARCHIVES = 2L << 30;
+
     private ImageMain() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
@@ -33,6 +36,9 @@ public final class ImageMain {
         }
         ProcessBuilder builder = SiblingJvm.of(Main.class, arguments).inheritIO();
         builder.command().addAll(1, flags);
+        if (limits.memoryBytes().orElse(Long.MAX_VALUE) < ROOM_FOR_TWO_ARCHIVES) {
+            builder.command().addAll(1, List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
+        }
         // Their flags are in the command already.
         builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
         // SIGTERM goes on to the program, also while that is being started, and its status becomes the container's.

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The limits are files in a folder, so the JVM misses them as it misses those of a newer kernel. */
 class ImageMainTest {
@@ -88,6 +90,18 @@ class ImageMainTest {
             assertThat(image.text()).contains("-XX:MaxHeapSize=" + (1300L << 20), "no such command");
             assertThat(image.text().contains("-XX:ActiveProcessorCount=1"))
                     .isEqualTo(Runtime.getRuntime().availableProcessors() > 1);
+        }
+    }
+
+    /** The limits of the chart's operator, gateways and nodes. */
+    @ParameterizedTest
+    @CsvSource({"384, 1", "1024, 1", "2048, 0"})
+    void inASmallContainerTheSecondJvmDoesNotCopyTheClassArchive(long mebibytes, int unmoved) throws Exception {
+        limit("0::/", Map.of("memory.max", Long.toString(mebibytes << 20)));
+        try (Forked image = start("-Xshare:auto", "--version")) {
+            assertThat(image.status(60)).isZero();
+            assertThat(image.said("-XX:MaxHeapSize=")).isEqualTo(2);
+            assertThat(image.said("-XX:ArchiveRelocationMode=0")).isEqualTo(unmoved);
         }
     }
 
