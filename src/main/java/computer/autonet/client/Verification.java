@@ -67,7 +67,8 @@ public record Verification(String gateway, Optional<TrustedCheckpoint> checkpoin
         return refusal(
                 UNTRUSTED,
                 what,
-                "use another gateway; if the validators were replaced or the network was restored, get a newer checkpoint"
+                "use another gateway; if validators are restarting, retry when they are active again; if the validators"
+                        + " were replaced or the network was restored, get a newer checkpoint"
                         + " from a trusted source (committee show) and save it in the profile");
     }
 

@@ -292,6 +292,35 @@ class VerifyingGatewayTest implements Verification.Listener {
         assertThat(saved).isEmpty();
     }
 
+    /** As when a cluster restarts, and one node's validators are back before the others. */
+    @Test
+    void proof02AClientRefusesCheckpointsOfAThirdOfItsValidatorsUntilTheOthersAreBack() {
+        var six = new ProvedNetwork(6, 6);
+        NetworkClient reader = six.validators.client(six.network.gateway(), this);
+        Consumer<Boolean> attend = present -> {
+            for (int i = 2; i < 6; i++) {
+                var attendance = new CommitteeCommand.Attend(present);
+                six.get(six.network.client().submit(ProvedNetwork.validator(i), six.committee, attendance));
+            }
+        };
+
+        six.validators.pause(true);
+        attend.accept(false);
+        six.validators.pause(false);
+        six.network.elapse(ProvedNetwork.HEARTBEAT);
+
+        assertThatThrownBy(() -> six.get(reader.account(PAYEE)))
+                .cause()
+                .hasMessageStartingWith("CHECKPOINT_UNTRUSTED")
+                .hasMessageContaining("if validators are restarting");
+
+        attend.accept(true);
+        six.pay();
+        six.network.elapse(60_000);
+
+        assertThat(six.get(reader.account(PAYEE)).state().balance()).isEqualTo(Amount.ofTokens(2));
+    }
+
     @Test
     void proof05AWatchDeliversEntriesWhenTheyAreCertified() {
         List<SealedEntry> seen = new ArrayList<>();
