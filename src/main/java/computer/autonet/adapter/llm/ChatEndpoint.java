@@ -124,6 +124,11 @@ public final class ChatEndpoint {
         return model;
     }
 
+    /** Whether over half of today's token budget is spent. */
+    boolean isLowOnTokens() {
+        return tokens.isHalfSpent();
+    }
+
     /** How long one answer may take. */
     Duration patience() {
         return transport.patience();

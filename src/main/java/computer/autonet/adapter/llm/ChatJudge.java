@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A judge backed by one or more chat endpoints. The first that answers gives the whole judgement, because two servers
@@ -32,7 +33,9 @@ public final class ChatJudge implements Judge {
 
     /** Failures after which an endpoint may still give one token. */
     private static final Set<Reason> GIVES_NO_REASON =
-            Set.of(Reason.OTHER_FORM, Reason.OUT_OF_TOKENS, Reason.CONTEXT_EXCEEDED);
+            Set.of(Reason.OTHER_FORM, Reason.OUT_OF_TOKENS, Reason.CONTEXT_EXCEEDED, Reason.TOO_EXPENSIVE);
+
+    private static final String LOW_ON_TOKENS = "today's token budget is running low; allow more with --tokens-per-day";
 
     private final Consumer<String> notices;
     private final List<ChatEndpoint> endpoints;
@@ -134,12 +137,24 @@ public final class ChatJudge implements Judge {
         if (!(interview instanceof ReasonFirst)) {
             return fitted(endpoint, interview, brief, images);
         }
-        return time.ask(() -> fitted(endpoint, interview, brief, images), () -> {
-            Judgement judgement = fitted(endpoint, new LogOdds(), brief, images);
-            notices.accept(
-                    "the judge ruled on a case by one token, which is far less accurate, because " + time.cause());
-            return judgement;
-        });
+        Supplier<Judgement> reasoned = () -> fitted(endpoint, interview, brief, images);
+        // A reason costs several times as many tokens, and a judge that has none left misses its votes (TRIAL-11).
+        if (!endpoint.isLowOnTokens()) {
+            try {
+                return time.ask(reasoned, () -> byOneToken(endpoint, brief, images, time.cause()));
+            } catch (JudgeException e) {
+                if (e.reason() != Reason.TOO_EXPENSIVE) {
+                    throw e;
+                }
+            }
+        }
+        return TimelyReasons.preferOneToken(reasoned, () -> byOneToken(endpoint, brief, images, LOW_ON_TOKENS));
+    }
+
+    private Judgement byOneToken(ChatEndpoint endpoint, Brief brief, List<EvidenceImage> images, String cause) {
+        Judgement judgement = fitted(endpoint, new LogOdds(), brief, images);
+        notices.accept("the judge ruled on a case by one token, which is far less accurate, because " + cause);
+        return judgement;
     }
 
     /** TRIAL-09: halves the parties' texts until the endpoint reads the whole prompt. */

@@ -29,13 +29,22 @@ final class DailyTokens {
         return ImageParts.abridged(request).length() / CHARACTERS + 1L + IMAGE_TOKENS * ImageParts.count(request);
     }
 
-    /** Takes what a question will cost. */
-    synchronized void reserve(String request) {
+    private void resetOnNewDay() {
         long today = clock.millis() / DAY_MILLIS;
         if (today != day) {
             day = today;
             used = 0;
         }
+    }
+
+    synchronized boolean isHalfSpent() {
+        resetOnNewDay();
+        return used > most / 2;
+    }
+
+    /** Takes what a question will cost. */
+    synchronized void reserve(String request) {
+        resetOnNewDay();
         if (about(request) > most - used) {
             throw new JudgeException(
                     Reason.TOO_EXPENSIVE,

@@ -29,12 +29,12 @@ record TimelyReasons(Duration limit) {
                 + " s; use a faster server, or raise --patience unless the vote was nearly due";
     }
 
-    /** A model that cannot rule by one token gets all the time that it needs for its reason. */
     <T> T ask(Supplier<T> reasoned, Supplier<T> oneToken) {
-        Optional<T> timely = inTime(reasoned);
-        if (timely.isPresent()) {
-            return timely.get();
-        }
+        return inTime(reasoned).orElseGet(() -> preferOneToken(reasoned, oneToken));
+    }
+
+    /** A model that cannot rule by one token gets all the time that it needs for its reason. */
+    static <T> T preferOneToken(Supplier<T> reasoned, Supplier<T> oneToken) {
         try {
             return oneToken.get();
         } catch (JudgeException e) {

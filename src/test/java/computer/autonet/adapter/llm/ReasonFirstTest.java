@@ -70,9 +70,13 @@ class ReasonFirstTest {
     }
 
     private ChatJudge judge(Duration patience) {
+        return judge(patience, Long.MAX_VALUE);
+    }
+
+    private ChatJudge judge(Duration patience, long tokensPerDay) {
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/v1");
-        var endpoint = new ChatEndpoint(url, "small", Optional.empty(), patience);
-        return new ChatJudge(List.of(endpoint), RulingMethod.REASONS, notices::add);
+        var endpoints = ChatEndpoint.all(List.of(url), "small", Optional.empty(), patience, tokensPerDay);
+        return new ChatJudge(endpoints, RulingMethod.REASONS, notices::add);
     }
 
     @AfterEach
@@ -157,6 +161,42 @@ class ReasonFirstTest {
         assertThat(JudgeTranscript.parse(hurried.transcript())).isEmpty();
         assertThat(notices).singleElement().asString().contains("by one token", "--patience");
         assertThat(JudgeTranscript.parse(judge.judge(BRIEF).transcript())).isPresent();
+    }
+
+    @Test
+    void trial11AJudgeThatHasSpentHalfOfItsTokensKeepsVotingByOneToken() {
+        judge = judge(Duration.ofMinutes(1), 5 * tokensForTwoReasons());
+
+        List<Boolean> reasoned = new ArrayList<>();
+        for (int i = 0; i < 7; i++) {
+            Judgement judgement = judge.judge(BRIEF);
+            assertThat(judgement.choice()).isEqualTo(2);
+            reasoned.add(JudgeTranscript.parse(judgement.transcript()).isPresent());
+        }
+
+        assertThat(reasoned).startsWith(true, true, true).endsWith(false, false);
+        assertThat(notices).isNotEmpty().allMatch(notice -> notice.contains("--tokens-per-day"));
+    }
+
+    @Test
+    void trial11ABudgetThatIsTooSmallForAnyReasonStillLetsAJudgeStart() {
+        judge = judge(Duration.ofMinutes(1), tokensForTwoReasons() / 3);
+
+        judge.check();
+
+        assertThat(asked).isNotEmpty().allMatch(request -> request.has("logprobs"));
+        assertThat(notices).anyMatch(notice -> notice.contains("gives no reasons"));
+    }
+
+    /** The estimate for the trial question and one case, with which the budget counts at this endpoint. */
+    private long tokensForTwoReasons() {
+        onCase = "{\"reason\": \"He says so.\", \"ruling\": \"Bob\"}";
+        judge.judge(BRIEF);
+        long tokens = asked.stream()
+                .mapToLong(request -> request.toString().length() / 4)
+                .sum();
+        asked.clear();
+        return tokens;
     }
 
     @Test
