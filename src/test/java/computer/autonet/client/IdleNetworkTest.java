@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.protocol.process.Receipt;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class IdleNetworkTest {
     @ParameterizedTest
-    @CsvSource({"4, 0", "5, 4"})
+    @CsvSource({"4, 0", "5, 4", "6, 4"})
     void cert22AnIdleNetworkStaysProvableAndCertifiesTheNextWriteAtOnce(int rulesVersion, int heartbeats) {
         var idle = new ProvedNetwork(rulesVersion, 2);
         NetworkClient client = idle.validators.client(idle.network.gateway(), Verification.Listener.NONE);
@@ -36,7 +37,7 @@ class IdleNetworkTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 4, 8})
     void aDayOfHeartbeatsCostsLittle(int validators) {
-        var idle = new ProvedNetwork(5, validators);
+        var idle = new ProvedNetwork(RulesFeature.LATEST_VERSION, validators);
         idle.validators.certify();
         long before = idle.checkpoints();
         long beganMillis = idle.network.clock.millis();
