@@ -33,7 +33,10 @@ public final class ChatJudge implements Judge {
 
     /** Failures after which an endpoint may still give one token. */
     private static final Set<Reason> GIVES_NO_REASON =
-            Set.of(Reason.OTHER_FORM, Reason.OUT_OF_TOKENS, Reason.CONTEXT_EXCEEDED, Reason.TOO_EXPENSIVE);
+            Set.of(Reason.OTHER_FORM, Reason.OUT_OF_TOKENS, Reason.CONTEXT_EXCEEDED);
+
+    /** In characters. A reason adds a fixed cost, mostly its worked examples, so one token saves little on a long case. */
+    private static final int SHORT_CASE = 2_000;
 
     private static final String LOW_ON_TOKENS = "today's token budget is running low; allow more with --tokens-per-day";
 
@@ -90,7 +93,7 @@ public final class ChatJudge implements Judge {
                 if (!images.isEmpty()) {
                     VisionProbe.check(endpoint);
                 }
-                return inTime(endpoint, brief, images, time.apply(endpoint));
+                return withinBudget(endpoint, brief, images, time.apply(endpoint));
             } catch (JudgeException e) {
                 boolean tooLarge = !images.isEmpty() && e.reason() == Reason.CONTEXT_EXCEEDED;
                 throw tooLarge ? EndpointError.cannotSee("the images do not fit: " + e.problem()) : e;
@@ -132,23 +135,32 @@ public final class ChatJudge implements Judge {
         judge(TRIAL_QUESTION, List.of(largest, largest));
     }
 
-    private Judgement inTime(ChatEndpoint endpoint, Brief brief, List<EvidenceImage> images, TimelyReasons time) {
-        Interview interview = interview(endpoint);
-        if (!(interview instanceof ReasonFirst)) {
-            return fitted(endpoint, interview, brief, images);
+    /** TRIAL-11: a judge without tokens misses its votes, so it saves them on short cases once half are spent. */
+    private Judgement withinBudget(ChatEndpoint endpoint, Brief brief, List<EvidenceImage> images, TimelyReasons time) {
+        Supplier<Judgement> usual = () -> inTime(endpoint, brief, images, time);
+        if (method != RulingMethod.REASONS) {
+            return usual.get();
         }
-        Supplier<Judgement> reasoned = () -> fitted(endpoint, interview, brief, images);
-        // A reason costs several times as many tokens, and a judge that has none left misses its votes (TRIAL-11).
-        if (!endpoint.isLowOnTokens()) {
+        if (!endpoint.isLowOnTokens() || !images.isEmpty() || EvidenceBudget.characters(brief) > SHORT_CASE) {
             try {
-                return time.ask(reasoned, () -> byOneToken(endpoint, brief, images, time.cause()));
+                return usual.get();
             } catch (JudgeException e) {
                 if (e.reason() != Reason.TOO_EXPENSIVE) {
                     throw e;
                 }
             }
         }
-        return TimelyReasons.preferOneToken(reasoned, () -> byOneToken(endpoint, brief, images, LOW_ON_TOKENS));
+        return TimelyReasons.preferOneToken(usual, () -> byOneToken(endpoint, brief, images, LOW_ON_TOKENS));
+    }
+
+    private Judgement inTime(ChatEndpoint endpoint, Brief brief, List<EvidenceImage> images, TimelyReasons time) {
+        Interview interview = interview(endpoint);
+        if (!(interview instanceof ReasonFirst)) {
+            return fitted(endpoint, interview, brief, images);
+        }
+        return time.ask(
+                () -> fitted(endpoint, interview, brief, images),
+                () -> byOneToken(endpoint, brief, images, time.cause()));
     }
 
     private Judgement byOneToken(ChatEndpoint endpoint, Brief brief, List<EvidenceImage> images, String cause) {
@@ -198,7 +210,21 @@ public final class ChatJudge implements Judge {
         return probe;
     }
 
-    /** TRIAL-11: the trial question decides the method, so that no party's evidence can force the weaker one on other trials. */
+    /** At the start, a budget that covers no reason never will. Later it may only be spent for the day. */
+    private Probe firstProbe(ChatEndpoint endpoint) {
+        try {
+            return probed(endpoint);
+        } catch (JudgeException e) {
+            if (e.reason() != Reason.TOO_EXPENSIVE) {
+                throw e;
+            }
+            Probe probe = oneToken(endpoint, "its token budget covers no reason; allow more with --tokens-per-day");
+            probes.put(endpoint, probe);
+            return probe;
+        }
+    }
+
+    /** TRIAL-11: the trial question decides the method, so that no party's evidence can switch an endpoint to the weaker one. */
     private Probe probe(ChatEndpoint endpoint, TimelyReasons time) {
         try {
             return time.ask(
@@ -237,7 +263,7 @@ public final class ChatJudge implements Judge {
         for (ChatEndpoint endpoint : endpoints) {
             try {
                 int choice = method == RulingMethod.REASONS
-                        ? probed(endpoint).choice()
+                        ? firstProbe(endpoint).choice()
                         : trialRuling(interview(endpoint), endpoint);
                 if (choice != 1) {
                     notices.accept(MISSED_TRIAL_QUESTION);

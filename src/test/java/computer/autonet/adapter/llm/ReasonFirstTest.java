@@ -13,17 +13,21 @@ import computer.autonet.port.llm.Judge.Brief;
 import computer.autonet.port.llm.Judge.Judgement;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeTranscript;
+import computer.autonet.support.net.Egress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -38,6 +42,7 @@ class ReasonFirstTest {
     private String onTrialQuestion = "{\"reason\": \"It came.\", \"ruling\": \"yes\"}";
     private String onCase = "";
     private volatile Predicate<JsonNode> neverAnswered = request -> false;
+    private volatile Instant now = Instant.EPOCH;
     private HttpServer server;
     private ChatJudge judge;
 
@@ -75,8 +80,10 @@ class ReasonFirstTest {
 
     private ChatJudge judge(Duration patience, long tokensPerDay) {
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/v1");
-        var endpoints = ChatEndpoint.all(List.of(url), "small", Optional.empty(), patience, tokensPerDay);
-        return new ChatJudge(endpoints, RulingMethod.REASONS, notices::add);
+        var transport = new ChatTransport(
+                url, Optional.empty(), patience, Egress.SYSTEM, InstantSource.system(), Thread::sleep);
+        var endpoint = new ChatEndpoint(transport, "small", new DailyTokens(tokensPerDay, () -> now));
+        return new ChatJudge(List.of(endpoint), RulingMethod.REASONS, notices::add);
     }
 
     @AfterEach
@@ -164,28 +171,44 @@ class ReasonFirstTest {
     }
 
     @Test
-    void trial11AJudgeThatHasSpentHalfOfItsTokensKeepsVotingByOneToken() {
-        judge = judge(Duration.ofMinutes(1), 5 * tokensForTwoReasons());
+    void trial11AfterHalfOfADaysTokensOnlyLongCasesGetAReason() {
+        judge = judge(Duration.ofMinutes(1), 10 * tokensForTwoReasons());
+        var longCase = new Brief("Who won?", "", List.of("Bob did. ".repeat(250)), BRIEF.rulings());
 
-        List<Boolean> reasoned = new ArrayList<>();
-        for (int i = 0; i < 7; i++) {
-            Judgement judgement = judge.judge(BRIEF);
-            assertThat(judgement.choice()).isEqualTo(2);
-            reasoned.add(JudgeTranscript.parse(judgement.transcript()).isPresent());
-        }
+        List<Boolean> reasoned =
+                Stream.generate(() -> givesReason(BRIEF)).limit(12).toList();
 
         assertThat(reasoned).startsWith(true, true, true).endsWith(false, false);
         assertThat(notices).isNotEmpty().allMatch(notice -> notice.contains("--tokens-per-day"));
+        assertThat(givesReason(longCase)).isTrue();
+        now = now.plus(Duration.ofDays(1));
+        assertThat(givesReason(BRIEF)).isTrue();
     }
 
     @Test
-    void trial11ABudgetThatIsTooSmallForAnyReasonStillLetsAJudgeStart() {
-        judge = judge(Duration.ofMinutes(1), tokensForTwoReasons() / 3);
+    void trial11AReasonThatTheBudgetCannotCoverIsReplacedByOneTokenUntilTheNextDay() {
+        judge = judge(Duration.ofMinutes(1), tokensForTwoReasons() * 9 / 10);
+
+        assertThat(givesReason(BRIEF)).isFalse();
+        now = now.plus(Duration.ofDays(1));
+        assertThat(givesReason(BRIEF)).isTrue();
+    }
+
+    @Test
+    void trial11ABudgetThatCoversNoReasonStillLetsAJudgeStartAndVote() {
+        judge = judge(Duration.ofMinutes(1), tokensForTwoReasons() * 2 / 5);
 
         judge.check();
+        now = now.plus(Duration.ofDays(1));
 
-        assertThat(asked).isNotEmpty().allMatch(request -> request.has("logprobs"));
-        assertThat(notices).anyMatch(notice -> notice.contains("gives no reasons"));
+        assertThat(notices).anyMatch(notice -> notice.matches(".*gives no reasons.*--tokens-per-day"));
+        assertThat(givesReason(BRIEF)).isFalse();
+    }
+
+    private boolean givesReason(Brief brief) {
+        Judgement judgement = judge.judge(brief);
+        assertThat(judgement.choice()).isEqualTo(2);
+        return JudgeTranscript.parse(judgement.transcript()).isPresent();
     }
 
     /** The estimate for the trial question and one case, with which the budget counts at this endpoint. */
