@@ -22,6 +22,7 @@ class BountySoak {
 
     @Test
     void theSharePaidFollowsTheLossThatIsRemoved(@TempDir Path scratch) throws Exception {
+        assertThat(SPLITS).as("autonet.soak.splits").isBetween(1, 6);
         Campaign.run("bounty", trial -> {
             int first = 3 * (int) trial + 7;
             List<Integer> seeds = List.of(1, 2, 3, first, first + 1, first + 2).subList(0, SPLITS);
