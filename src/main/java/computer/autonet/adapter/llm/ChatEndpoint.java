@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 
 /** A client for one model at an OpenAI-compatible chat completion endpoint. */
 public final class ChatEndpoint {
@@ -57,6 +56,15 @@ public final class ChatEndpoint {
 
         long promptTokens() {
             return answer.at("/usage/prompt_tokens").asLong();
+        }
+
+        /** Whether the answer was cut before it had this many tokens, as happens when the context is full. */
+        boolean ranOutBefore(int tokens) {
+            return ranOut() && answer.at("/usage/completion_tokens").asLong(tokens) < tokens;
+        }
+
+        private boolean isUnfinished(boolean whole) {
+            return ranOut() && (whole || content().isBlank());
         }
     }
 
@@ -159,22 +167,26 @@ public final class ChatEndpoint {
     }
 
     /**
-     * Asks for text. A reasoning model that uses up its tokens is asked again with more.
+     * Asks again with more tokens if a reasoning model uses them up. That answer may be unfinished too.
      *
      * @param whole whether the beginning of an answer is useless
      */
-    Exchange askForText(ObjectNode request, boolean whole) {
-        Predicate<Exchange> unfinished =
-                exchange -> exchange.ranOut() && (whole || exchange.content().isBlank());
-        int more = request.path("max_tokens").asInt() * REASONING_ROOM;
+    Exchange askWithRoom(ObjectNode request, boolean whole) {
         Exchange exchange = ask(request);
-        if (unfinished.test(exchange)) {
-            exchange = ask(request.deepCopy().put("max_tokens", more));
-        }
-        if (unfinished.test(exchange)) {
+        return exchange.isUnfinished(whole) ? ask(request.deepCopy().put("max_tokens", room(request))) : exchange;
+    }
+
+    private static int room(ObjectNode request) {
+        return request.path("max_tokens").asInt() * REASONING_ROOM;
+    }
+
+    /** Like {@link #askWithRoom}, but an unfinished or empty answer is an error. */
+    Exchange askForText(ObjectNode request, boolean whole) {
+        Exchange exchange = askWithRoom(request, whole);
+        if (exchange.isUnfinished(whole)) {
             throw new JudgeException(
                     Reason.OUT_OF_TOKENS,
-                    "the model did not finish within " + more + " tokens or its context",
+                    "the model did not finish within " + room(request) + " tokens or its context",
                     "limit its thinking on the server, or use another model");
         }
         if (exchange.content().isBlank()) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -47,8 +48,8 @@ public final class ChatJudge implements Judge {
     /** How each endpoint is asked, once it has answered the trial question. */
     private final Map<ChatEndpoint, Probe> probes = new ConcurrentHashMap<>();
 
-    /** A way of asking that works at an endpoint, and its ruling on the trial question. */
-    private record Probe(Interview interview, int choice) {}
+    /** A way of asking that works at an endpoint, its ruling on the trial question, and why it gives no reasons. */
+    private record Probe(Interview interview, int choice, Optional<String> whyOneToken) {}
 
     public ChatJudge(ChatEndpoint endpoint) {
         this(List.of(endpoint), RulingMethod.REASONS);
@@ -154,13 +155,12 @@ public final class ChatJudge implements Judge {
     }
 
     private Judgement inTime(ChatEndpoint endpoint, Brief brief, List<EvidenceImage> images, TimelyReasons time) {
-        Interview interview = interview(endpoint);
-        if (!(interview instanceof ReasonFirst)) {
-            return fitted(endpoint, interview, brief, images);
-        }
-        return time.ask(
-                () -> fitted(endpoint, interview, brief, images),
-                () -> byOneToken(endpoint, brief, images, time.cause()));
+        Supplier<Judgement> usual = () -> fitted(endpoint, interview(endpoint), brief, images);
+        // If the vote is nearly due, a pending trial question counts against the time for the reason.
+        boolean hurried = method == RulingMethod.REASONS && !probes.containsKey(endpoint) && time.isShortAt(endpoint);
+        return hurried || interview(endpoint) instanceof ReasonFirst
+                ? time.ask(usual, () -> byOneToken(endpoint, brief, images, time.cause()))
+                : usual.get();
     }
 
     private Judgement byOneToken(ChatEndpoint endpoint, Brief brief, List<EvidenceImage> images, String cause) {
@@ -203,10 +203,19 @@ public final class ChatJudge implements Judge {
 
     private Probe probed(ChatEndpoint endpoint) {
         Probe probe = probes.get(endpoint);
-        if (probe == null) {
-            probe = probe(endpoint, TimelyReasons.of(endpoint));
-            probes.put(endpoint, probe);
+        return probe != null ? probe : keepFirst(endpoint, probe(endpoint, TimelyReasons.of(endpoint)));
+    }
+
+    /** A concurrent probe that ends later may have waited behind a long case, so it must not choose the method. */
+    private Probe keepFirst(ChatEndpoint endpoint, Probe probe) {
+        Probe earlier = probes.putIfAbsent(endpoint, probe);
+        if (earlier != null) {
+            return earlier;
         }
+        probe.whyOneToken()
+                .ifPresent(cause -> notices.accept(
+                        "the judge reads one token and gives no reasons, which is far less accurate, because "
+                                + cause));
         return probe;
     }
 
@@ -218,17 +227,17 @@ public final class ChatJudge implements Judge {
             if (e.reason() != Reason.TOO_EXPENSIVE) {
                 throw e;
             }
-            Probe probe = oneToken(endpoint, "its token budget covers no reason; allow more with --tokens-per-day");
-            probes.put(endpoint, probe);
-            return probe;
+            String cause = "its token budget covers no reason; allow more with --tokens-per-day";
+            return keepFirst(endpoint, oneToken(endpoint, cause));
         }
     }
 
     /** TRIAL-11: the trial question decides the method, so that no party's evidence can switch an endpoint to the weaker one. */
-    private Probe probe(ChatEndpoint endpoint, TimelyReasons time) {
+    private static Probe probe(ChatEndpoint endpoint, TimelyReasons time) {
         try {
             return time.ask(
-                    () -> new Probe(new ReasonFirst(false), trialRuling(new ReasonFirst(true), endpoint)),
+                    () -> new Probe(
+                            new ReasonFirst(false), trialRuling(new ReasonFirst(true), endpoint), Optional.empty()),
                     () -> oneToken(endpoint, time.cause()));
         } catch (JudgeException noReason) {
             if (!GIVES_NO_REASON.contains(noReason.reason())) {
@@ -243,10 +252,8 @@ public final class ChatJudge implements Judge {
         }
     }
 
-    private Probe oneToken(ChatEndpoint endpoint, String cause) {
-        var probe = new Probe(new LogOdds(), trialRuling(new LogOdds(), endpoint));
-        notices.accept("the judge reads one token and gives no reasons, which is far less accurate, because " + cause);
-        return probe;
+    private static Probe oneToken(ChatEndpoint endpoint, String cause) {
+        return new Probe(new LogOdds(), trialRuling(new LogOdds(), endpoint), Optional.of(cause));
     }
 
     private static int trialRuling(Interview interview, ChatEndpoint endpoint) {

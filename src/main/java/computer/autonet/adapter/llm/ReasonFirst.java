@@ -16,8 +16,8 @@ import java.util.Optional;
 /**
  * Asks an endpoint for a reason and then a ruling, with the prompts of a local judge (TRIAL-18).
  *
- * @param strict whether an answer of another form is an error. In a trial it counts as undecided, so that evidence which distracts
- *     the model cannot silence the judge
+ * @param strict whether an unfinished answer, or one of another form, is an error. In a trial it counts as undecided, so that
+ *     evidence which distracts the model cannot silence the judge
  */
 record ReasonFirst(boolean strict) implements Interview {
     /** Small enough for a short context. A model that thinks first gets more when it runs out. */
@@ -39,7 +39,11 @@ record ReasonFirst(boolean strict) implements Interview {
                         .put("content", turn.content()));
         // Greedy decoding needs no seed, and with one, autonet serve leaves a model in its thinking mode.
         request.remove("seed");
-        Exchange exchange = endpoint.askForText(Interview.constrained(request, prompt.schema()), true);
+        ObjectNode constrained = Interview.constrained(request, prompt.schema());
+        Exchange exchange = strict ? endpoint.askForText(constrained, true) : endpoint.askWithRoom(constrained, true);
+        if (exchange.ranOutBefore(TOKENS)) {
+            throw EndpointError.tooLong("the prompt leaves no room for a reason");
+        }
         Optional<RulingPrompt.Answer> read = prompt.read(exchange.content());
         if (read.isEmpty() && strict) {
             throw new JudgeException(

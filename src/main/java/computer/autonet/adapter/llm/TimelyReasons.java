@@ -23,6 +23,11 @@ record TimelyReasons(Duration limit) {
         return new TimelyReasons(Duration.ofMillis(Math.min(Math.max(0, left.toMillis() / 3), limit.toMillis())));
     }
 
+    /** Whether a deadline allows less than the endpoint's patience does. */
+    boolean isShortAt(ChatEndpoint endpoint) {
+        return limit.toMillis() < of(endpoint).limit().toMillis();
+    }
+
     /** What to tell the operator when {@code oneToken} has answered. */
     String cause() {
         return "the model gave no reason within " + limit.toSeconds()

@@ -24,14 +24,20 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A judge that asks an endpoint for a reason. */
 class ReasonFirstTest {
@@ -42,7 +48,9 @@ class ReasonFirstTest {
     private String onTrialQuestion = "{\"reason\": \"It came.\", \"ruling\": \"yes\"}";
     private String onCase = "";
     private volatile Predicate<JsonNode> neverAnswered = request -> false;
+    private volatile BiConsumer<JsonNode, ObjectNode> changeAnswer = (request, answer) -> {};
     private volatile Instant now = Instant.EPOCH;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
     private HttpServer server;
     private ChatJudge judge;
 
@@ -65,11 +73,13 @@ class ReasonFirstTest {
                     choice.putObject("logprobs").putArray("content").addObject().putArray("top_logprobs");
             top.addObject().put("token", "1").put("logprob", Math.log(1 - second));
             top.addObject().put("token", "2").put("logprob", Math.log(second));
+            changeAnswer.accept(request, answer);
             byte[] body = JSON.writeValueAsBytes(answer);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
+        server.setExecutor(threads);
         server.start();
         judge = judge(Duration.ofMinutes(1));
     }
@@ -89,6 +99,7 @@ class ReasonFirstTest {
     @AfterEach
     void stop() {
         server.stop(0);
+        threads.shutdownNow();
     }
 
     @Test
@@ -140,6 +151,79 @@ class ReasonFirstTest {
 
         assertThat(judge.judge(BRIEF).choice()).isZero();
         assertThat(asked).noneMatch(request -> request.has("logprobs"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"<think>Hm, length, 4096", "'', content_filter, 0"})
+    void trial18AnUnfinishedOrEmptyAnswerIsTheVoteZero(String text, String finishReason, int tokens) {
+        judge.check();
+        changeAnswer = (request, answer) -> end(answer, text, finishReason, tokens);
+
+        Judgement judgement = judge.judge(BRIEF);
+
+        assertThat(judgement.choice()).isZero();
+        assertThat(JudgeTranscript.parse(judgement.transcript()).orElseThrow().answered())
+                .contains(finishReason);
+        assertThat(asked).noneMatch(request -> request.has("logprobs"));
+    }
+
+    @Test
+    void trial09EvidenceThatLeavesNoRoomForAReasonIsHalved() {
+        onCase = "{\"reason\": \"He says so.\", \"ruling\": \"Bob\"}";
+        String evidence = "Bob did. ".repeat(250);
+        changeAnswer = (request, answer) -> {
+            if (request.toString().contains(evidence)) {
+                end(answer, "{\"reason\": \"He", "length", 5);
+            }
+        };
+
+        assertThat(givesReason(new Brief("Who won?", "", List.of(evidence), BRIEF.rulings())))
+                .isTrue();
+        assertThat(notices).singleElement().asString().contains("read 1125 of 2250 characters");
+    }
+
+    private static void end(ObjectNode answer, String text, String finishReason, int tokens) {
+        ((ObjectNode) answer.at("/choices/0"))
+                .put("finish_reason", finishReason)
+                .putObject("message")
+                .put("content", text);
+        answer.putObject("usage").put("completion_tokens", tokens);
+    }
+
+    @Test
+    void trial11AVoteThatIsNearlyDueDoesNotWaitForTheTrialQuestion() {
+        onCase = "{\"reason\": \"He says so.\", \"ruling\": \"Bob\"}";
+        neverAnswered = request -> !request.has("logprobs");
+
+        Judgement hurried = judge.judge(BRIEF, List.of(), Duration.ofSeconds(1));
+        neverAnswered = request -> false;
+
+        assertThat(hurried.choice()).isEqualTo(2);
+        assertThat(notices).singleElement().asString().contains("on a case by one token");
+        assertThat(givesReason(BRIEF)).isTrue();
+    }
+
+    @Test
+    void trial11ATrialQuestionThatFailsAfterAConcurrentOneHasPassedChangesNothing() throws InterruptedException {
+        onCase = "{\"reason\": \"He says so.\", \"ruling\": \"Bob\"}";
+        var waiting = new CountDownLatch(1);
+        var judged = new CountDownLatch(1);
+        changeAnswer = (request, answer) -> {
+            if (waiting.getCount() > 0) {
+                waiting.countDown();
+                Uninterruptibles.awaitUninterruptibly(judged);
+                end(answer, "1", "stop", 1);
+            }
+        };
+
+        var checked = CompletableFuture.runAsync(judge::check, threads);
+        waiting.await();
+        judge.judge(BRIEF);
+        judged.countDown();
+        checked.join();
+
+        assertThat(givesReason(BRIEF)).isTrue();
+        assertThat(notices).noneMatch(notice -> notice.contains("one token"));
     }
 
     @Test
