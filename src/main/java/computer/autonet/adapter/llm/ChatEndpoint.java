@@ -176,13 +176,19 @@ public final class ChatEndpoint {
         return exchange.isUnfinished(whole) ? ask(request.deepCopy().put("max_tokens", room(request))) : exchange;
     }
 
-    private static int room(ObjectNode request) {
+    /** The tokens that the second attempt allows. */
+    static int room(ObjectNode request) {
         return request.path("max_tokens").asInt() * REASONING_ROOM;
     }
 
     /** Like {@link #askWithRoom}, but an unfinished or empty answer is an error. */
     Exchange askForText(ObjectNode request, boolean whole) {
         Exchange exchange = askWithRoom(request, whole);
+        requireText(request, exchange, whole);
+        return exchange;
+    }
+
+    static void requireText(ObjectNode request, Exchange exchange, boolean whole) {
         if (exchange.isUnfinished(whole)) {
             throw new JudgeException(
                     Reason.OUT_OF_TOKENS,
@@ -198,7 +204,6 @@ public final class ChatEndpoint {
                     "the model's answer has no text: " + EndpointError.quoted(why),
                     "use another model");
         }
-        return exchange;
     }
 
     /**

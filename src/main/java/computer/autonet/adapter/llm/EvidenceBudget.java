@@ -36,6 +36,12 @@ final class EvidenceBudget {
         }
     }
 
+    /** Whether {@link #halving} would try again after this brief, which it may already have shortened. */
+    static boolean canHalve(Brief brief) {
+        int marks = CUT.length() * (1 + brief.evidence().size());
+        return (characters(brief) - marks) / 2 >= MIN_BUDGET;
+    }
+
     static int characters(Brief brief) {
         return brief.text().length()
                 + brief.evidence().stream().mapToInt(String::length).sum();

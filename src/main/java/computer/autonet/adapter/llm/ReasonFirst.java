@@ -40,9 +40,14 @@ record ReasonFirst(boolean strict) implements Interview {
         // Greedy decoding needs no seed, and with one, autonet serve leaves a model in its thinking mode.
         request.remove("seed");
         ObjectNode constrained = Interview.constrained(request, prompt.schema());
-        Exchange exchange = strict ? endpoint.askForText(constrained, true) : endpoint.askWithRoom(constrained, true);
-        if (exchange.ranOutBefore(TOKENS)) {
+        Exchange exchange = endpoint.askWithRoom(constrained, true);
+        if (exchange.ranOutBefore(ChatEndpoint.room(constrained)) && EvidenceBudget.canHalve(brief)) {
             throw EndpointError.tooLong("the prompt leaves no room for a reason");
+        }
+        // With images, a missing vote costs nothing (TRIAL-13), and the test question must fail if they leave no room.
+        boolean undecided = exchange.ranOut() && !strict && images.isEmpty();
+        if (!undecided) {
+            ChatEndpoint.requireText(constrained, exchange, true);
         }
         Optional<RulingPrompt.Answer> read = prompt.read(exchange.content());
         if (read.isEmpty() && strict) {

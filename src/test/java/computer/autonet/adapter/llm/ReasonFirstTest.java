@@ -2,12 +2,14 @@ package computer.autonet.adapter.llm;
 
 import static computer.autonet.support.JsonMappers.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.net.httpserver.HttpServer;
 import computer.autonet.base.Hash;
+import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.Judge.Brief;
 import computer.autonet.port.llm.Judge.Judgement;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A judge that asks an endpoint for a reason. */
 class ReasonFirstTest {
@@ -89,11 +92,14 @@ class ReasonFirstTest {
     }
 
     private ChatJudge judge(Duration patience, long tokensPerDay) {
+        return new ChatJudge(List.of(endpoint(patience, tokensPerDay)), RulingMethod.REASONS, notices::add);
+    }
+
+    private ChatEndpoint endpoint(Duration patience, long tokensPerDay) {
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/v1");
         var transport = new ChatTransport(
                 url, Optional.empty(), patience, Egress.SYSTEM, InstantSource.system(), Thread::sleep);
-        var endpoint = new ChatEndpoint(transport, "small", new DailyTokens(tokensPerDay, () -> now));
-        return new ChatJudge(List.of(endpoint), RulingMethod.REASONS, notices::add);
+        return new ChatEndpoint(transport, "small", new DailyTokens(tokensPerDay, () -> now));
     }
 
     @AfterEach
@@ -154,26 +160,46 @@ class ReasonFirstTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"<think>Hm, length, 4096", "'', content_filter, 0"})
-    void trial18AnUnfinishedOrEmptyAnswerIsTheVoteZero(String text, String finishReason, int tokens) {
+    @CsvSource({"1, 4096", "250, 4096", "1, 256", "111, 256", "222, 256", "223, 256"})
+    void trial18AnUnfinishedAnswerIsTheVoteZero(int sentences, int tokens) {
         judge.check();
-        changeAnswer = (request, answer) -> end(answer, text, finishReason, tokens);
+        changeAnswer = (request, answer) -> end(answer, "<think>Hm", "length", tokens);
 
-        Judgement judgement = judge.judge(BRIEF);
+        Judgement judgement =
+                judge.judge(new Brief("Who won?", "", List.of("Bob did. ".repeat(sentences)), BRIEF.rulings()));
 
         assertThat(judgement.choice()).isZero();
         assertThat(JudgeTranscript.parse(judgement.transcript()).orElseThrow().answered())
-                .contains(finishReason);
+                .contains("<think>Hm");
         assertThat(asked).noneMatch(request -> request.has("logprobs"));
     }
 
     @Test
-    void trial09EvidenceThatLeavesNoRoomForAReasonIsHalved() {
+    void anEmptyAnswerIsAnErrorSoThatAnotherEndpointIsAsked() {
+        judge.check();
+        changeAnswer = (request, answer) -> end(answer, "", "content_filter", 0);
+
+        assertThatThrownBy(() -> judge.judge(BRIEF)).hasMessageContaining("content_filter");
+    }
+
+    @Test
+    void trial11ImagesThatLeaveNoRoomForAReasonAreAnError() {
+        changeAnswer = (request, answer) -> end(answer, "<think>Hm", "length", 5);
+        ChatEndpoint endpoint = endpoint(Duration.ofMinutes(1), Long.MAX_VALUE);
+        List<EvidenceImage> images = List.of(VisionProbe.picture(0xFFFFFF, 32));
+
+        assertThatThrownBy(() -> new ReasonFirst(false).ask(endpoint, ChatJudge.TRIAL_QUESTION, images))
+                .hasMessageContaining("did not finish");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1_500})
+    void trial09EvidenceThatLeavesNoRoomForAReasonIsHalved(int room) {
         onCase = "{\"reason\": \"He says so.\", \"ruling\": \"Bob\"}";
         String evidence = "Bob did. ".repeat(250);
         changeAnswer = (request, answer) -> {
             if (request.toString().contains(evidence)) {
-                end(answer, "{\"reason\": \"He", "length", 5);
+                end(answer, "{\"reason\": \"He", "length", room);
             }
         };
 
