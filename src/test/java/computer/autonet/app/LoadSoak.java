@@ -11,6 +11,7 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.Kernel;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
@@ -70,6 +71,7 @@ class LoadSoak {
     private static final int SENDERS = 256;
 
     private static final int THIRDS = 3;
+    private static final int MAX_EXTRA_MINUTES = 15;
     private static final String CERTIFIED = "autonet_certified_timestamp_seconds";
     private static final String LAG = "autonet_checkpoint_lag_seconds";
 
@@ -147,6 +149,19 @@ class LoadSoak {
         return highest;
     }
 
+    /**
+     * An account keeps its latest receipts, so heaps grow until every sender has that many. On a slow machine this prolongs the first
+     * third. Returns the highest checkpoint lag meanwhile.
+     */
+    private static long untilReceiptsAreFull(ThreeNodes cluster, List<Payments> senders) throws Exception {
+        long highest = 0;
+        for (int minutes = 0; senders.stream().anyMatch(sender -> sender.count() < Kernel.MAX_APPLIED); minutes++) {
+            assertThat(minutes).as("extra minutes to fill the receipts").isLessThan(MAX_EXTRA_MINUTES);
+            highest = Math.max(highest, highestLag(cluster, senders, TimeUnit.MINUTES.toNanos(1)));
+        }
+        return highest;
+    }
+
     @Test
     void memoryStaysFlatHoweverMuchIsRecorded() throws Exception {
         Campaign.run("load", seed -> run(folder.resolve(seed + ""), "load" + seed));
@@ -201,7 +216,8 @@ class LoadSoak {
                         .toList();
                 all.addAll(senders);
                 long begun = System.nanoTime();
-                lags.add(highestLag(cluster, all, part));
+                long lag = highestLag(cluster, all, part);
+                lags.add(warm && sizes.isEmpty() ? Math.max(lag, untilReceiptsAreFull(cluster, senders)) : lag);
                 Payments.stop(senders);
                 busyNanos += System.nanoTime() - begun;
                 complete(clients.get(0), trained);
