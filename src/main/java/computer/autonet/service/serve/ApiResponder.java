@@ -17,14 +17,16 @@ import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
-/** Lets one worker answer a request, with a JSON document or with server-sent events. It never waits for the client. */
+/** Lets one worker answer a request, with a JSON document or with server-sent events. */
 final class ApiResponder implements ResponseSink {
     private final BooleanSupplier disconnected;
     private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
     private final AtomicInteger namedEvents = new AtomicInteger();
     private final EventBuffers.Buffer events;
+    private final UnreadAnswers answers;
 
-    ApiResponder(BooleanSupplier disconnected, EventBuffers buffers) {
+    ApiResponder(BooleanSupplier disconnected, EventBuffers buffers, UnreadAnswers answers) {
+        this.answers = answers;
         this.disconnected = disconnected;
         this.events = buffers.open(
                 disconnected,
@@ -60,7 +62,23 @@ final class ApiResponder implements ResponseSink {
 
     @Override
     public void send(JsonNode body) {
-        response.complete(json(body));
+        ByteString bytes = ByteString.fromString(body.toString());
+        response.complete(HttpResponse.create()
+                .withEntity(
+                        bytes.size() <= UnreadAnswers.PART_BYTES
+                                ? HttpEntities.create(ContentTypes.APPLICATION_JSON, bytes)
+                                : HttpEntities.create(ContentTypes.APPLICATION_JSON, bytes.size(), inParts(bytes))));
+    }
+
+    /** A dropped answer is shorter than its declared length, which closes the connection. */
+    private Source<ByteString, ?> inParts(ByteString bytes) {
+        try {
+            UnreadAnswers.Answer answer = answers.add(bytes);
+            return Source.unfoldResource(() -> answer, UnreadAnswers.Answer::next, UnreadAnswers.Answer::drop);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ApiError.disconnected();
+        }
     }
 
     @Override

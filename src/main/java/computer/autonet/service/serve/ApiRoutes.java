@@ -50,6 +50,7 @@ final class ApiRoutes {
 
     private final ResponseStore responses = new ResponseStore(MAX_STORED_BYTES);
     private final EventBuffers unread = new EventBuffers(MAX_UNREAD_BYTES);
+    private final UnreadAnswers answers = new UnreadAnswers(MAX_UNREAD_BYTES, Duration.ofSeconds(10));
     private final List<ServedModel> models;
     private final ApiAccess access;
     private final RequestQueue queue;
@@ -106,7 +107,7 @@ final class ApiRoutes {
         if (request.entity().getContentLengthOption().orElse(0) > MAX_BODY_BYTES) {
             throw tooLarge();
         }
-        var responder = new ApiResponder(disconnected, unread);
+        var responder = new ApiResponder(disconnected, unread, answers);
         queue.submit(responder, reserve -> readBody(request, reserve), body -> handle(path, request, body, responder));
         return responder.response();
     }

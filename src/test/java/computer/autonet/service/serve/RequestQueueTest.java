@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +26,7 @@ class RequestQueueTest {
     }
 
     private CompletionStage<Integer> upload(int size, CompletionStage<byte[]> end, Runnable work) {
-        var responder = new ApiResponder(() -> false, new EventBuffers(1));
+        var responder = new ApiResponder(() -> false, new EventBuffers(1), new UnreadAnswers(1, Duration.ZERO));
         queue.submit(
                 responder,
                 reserve -> CompletableFuture.completedFuture(size)
