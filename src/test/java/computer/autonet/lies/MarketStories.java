@@ -176,8 +176,10 @@ final class MarketStories {
                 .aside()
                 .step(
                         "program map",
-                        servedOnDemand(run -> buyFile(
-                                run, "program map ~/f.lua --input ~/few.csv --court $court --budget 1 --as alice")))
+                        servedOnDemand(
+                                run -> buyFile(
+                                        run,
+                                        "program map ~/f.lua --input ~/few.csv --publish-program --court $court --budget 1 --as alice")))
                 .threaded()
                 .given(run -> MarketBuyer.open(
                         new MarketClient(run.othersClient(), run.newest("market")),

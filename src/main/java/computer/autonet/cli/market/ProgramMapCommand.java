@@ -32,9 +32,9 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Run a Lua or WebAssembly function over the rows of a file, at the cheapest providers.",
-            "The function becomes public, and providers read the rows. A unit is a million gas."
+            "Providers read the function and the rows. A unit is a million gas."
         },
-        footer = "Example: autonet program map f.lua --input rows.csv --out out.jsonl --as alice --budget 5")
+        footer = "Example: autonet program map f.lua --input rows.csv --out out.jsonl --publish-program --budget 5")
 public final class ProgramMapCommand implements Callable<Integer> {
     private final CliContext context;
 
@@ -73,6 +73,9 @@ public final class ProgramMapCommand implements Callable<Integer> {
     @Option(names = "--local", description = "Compute the same output on this machine, without a network.")
     boolean local;
 
+    @Option(names = "--publish-program", description = "Allow uploading the function, which anyone can then download.")
+    boolean publishProgram;
+
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
@@ -98,7 +101,9 @@ public final class ProgramMapCommand implements Callable<Integer> {
                     "USAGE", "--local buys nothing", "leave out either --local, or --budget and --market");
         }
         EnvironmentProgram program = FunctionFile.read(source);
-        Optional<BatchOrder> order = local ? Optional.empty() : Optional.of(batch.order(context, gateway));
+        Optional<BatchOrder> order = local
+                ? Optional.empty()
+                : Optional.of(batch.order(context, gateway, BatchOrder.Consent.ofProgram(publishProgram)));
         try (var map = new ProgramMap(program, (int) gas, batch.keepGoing)) {
             map.read(inputFile(), output::progress);
             output.print(order.isEmpty() ? map.compute(out) : buy(map, order.get()), out);

@@ -76,11 +76,16 @@ public record BatchOrder(
      * What the buyer accepts.
      *
      * @param upload that anyone may read the files of the function that the network lacks (BATCH-17)
+     * @param uploadFlag the flag that gives this consent
      * @param sameAnswer that a job with choices goes on although its sample has one answer (BATCH-16)
      */
-    public record Consent(BooleanSupplier upload, boolean sameAnswer) {
-        /** For a job without a model of the buyer's own. */
-        public static final Consent DEFAULT = new Consent(() -> true, false);
+    public record Consent(BooleanSupplier upload, String uploadFlag, boolean sameAnswer) {
+        /** For a job whose function is public, or whose caller has checked the consent. */
+        public static final Consent DEFAULT = new Consent(() -> true, "", false);
+
+        public static Consent ofProgram(boolean publishProgram) {
+            return new Consent(() -> publishProgram, "--publish-program", false);
+        }
 
         /** A model that may be private needs {@code publishModel}. */
         public static Consent of(Optional<String> model, boolean publishModel, boolean sameAnswer) {
@@ -88,6 +93,7 @@ public record BatchOrder(
                     () -> publishModel
                             || model.filter(new ModelHub(System.getenv(), note -> {})::mayBePrivate)
                                     .isEmpty(),
+                    "--publish-model",
                     sameAnswer);
         }
     }

@@ -174,8 +174,8 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work, long units) 
         if (!missing.isEmpty() && !order.consent().upload().getAsBoolean()) {
             throw CliException.users(
                     "CONSENT_MISSING",
-                    "the providers need the model's files, which may be private, and anyone could then download them",
-                    "add --publish-model to allow that");
+                    "the providers need files of yours that may be private, and anyone could then download them",
+                    "add " + order.consent().uploadFlag() + " to allow that");
         }
         ProgressMeter.forEach(
                 "publishing",

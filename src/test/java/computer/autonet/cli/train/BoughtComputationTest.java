@@ -9,6 +9,7 @@ import computer.autonet.ml.model.vision.TinyBackbone;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Printed;
+import computer.autonet.testkit.SingleNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -142,7 +143,14 @@ class BoughtComputationTest {
         List<Object> map = List.of("map", module, "--input", TrainRuns.PENGUINS, "--out");
         program(map, folder.resolve("local.jsonl"), "--local");
         try (Forked node = node()) {
-            program(map, folder.resolve("bought.jsonl"), owner(node), "--budget=1", "--journal", folder.resolve("j"));
+            program(
+                    map,
+                    folder.resolve("bought.jsonl"),
+                    owner(node),
+                    "--publish-program",
+                    "--budget=1",
+                    "--journal",
+                    folder.resolve("j"));
         }
 
         assertThat(folder.resolve("bought.jsonl"))
@@ -164,7 +172,10 @@ class BoughtComputationTest {
         try (Forked node = node()) {
             program(map, folder.resolve("local.jsonl"), "--local");
             List<Object> buying = List.of(owner(node), "--budget=1", "--journal", folder.resolve("jobs"));
-            assertThat(program(map, folder.resolve("bought.jsonl"), buying)
+            assertThat(SingleNode.refused(TrainRuns.words("program", map, folder.resolve("bought.jsonl"), buying)))
+                    .as("BATCH-17")
+                    .contains("CONSENT_MISSING", "--publish-program");
+            assertThat(program(map, folder.resolve("bought.jsonl"), "--publish-program", buying)
                             .get("failed")
                             .asInt())
                     .isEqualTo(2);
