@@ -265,7 +265,7 @@ class SdkTest {
                 .toList();
         try (var validators = new NodeValidators(market.node(), keys);
                 var proxy = new VerifyingProxy(validators.client(market.node().api()), 0)) {
-            for (Path quickstart : List.of(quickstarts().get(0), quickstarts().get(2))) {
+            for (Path quickstart : quickstarts()) {
                 assertThat(run(
                                 ENVIRONMENT,
                                 quickstart.toString().endsWith(".py") ? PYTHON : "node",
