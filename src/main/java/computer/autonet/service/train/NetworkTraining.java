@@ -4,6 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.dataset.InheritedValues;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelTiming;
 import computer.autonet.protocol.challenge.ChallengeTerms;
@@ -84,6 +85,7 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                         differingRevisions(() -> new OwnerPayments(session, owner.identity()).hasProjects()),
                         order -> isLaunched(launcher, order, offer)));
         refusePublicTwin(offer, terms -> launcher.isLaunched(plain.order(), terms));
+        guardEarlierTableModel(launcher, plain.order(), offer);
         requireReplaceable(plain);
         List<ProcessId> projects =
                 launcher.launch(plain.order(), offer, settings.title(), settings.has(TrainOption.WAIT_FOR_WORKERS));
@@ -119,6 +121,22 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
         return settings.has(TrainOption.DETACH)
                 ? workflow.detach(session, project)
                 : workflow.follow(session, project, prepared.inputs());
+    }
+
+    /** A table model of an earlier reader may hold identifiers (DATA-43). {@code --from} has its own check. */
+    private void guardEarlierTableModel(ProjectLauncher launcher, TrainingOrder order, TrainingOffer offer) {
+        if (settings.has(TrainOption.FROM)
+                || !InheritedValues.mayStoreRareValues(order.first().initial().preprocessing())) {
+            return;
+        }
+        String risk = "its model may hold identifiers and rare values";
+        launcher.completed(order, offer).ifPresent(project -> {
+            throw new UserError(
+                    "OPTIONS_INVALID",
+                    "an earlier release has already trained this as " + project.brief() + ", and " + risk,
+                    "give another --seed to pay for a new model, or fetch that one with --resume " + project.brief());
+        });
+        workflow.listener().warning("an earlier release began this training, so %s; do not share its folder", risk);
     }
 
     private void requireReplaceable(TrainWorkflow.Prepared prepared) {

@@ -53,6 +53,16 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
                 .isEmpty();
     }
 
+    /** The project of a single training that was launched before, and has ended with its model. */
+    Optional<ProcessId> completed(TrainingOrder order, TrainingOffer offer) {
+        Predicate<ProjectState.Founded> hasModel =
+                state -> state.stage() instanceof Stage.Complete && !isAbandoned(state);
+        return order.isSearch()
+                ? Optional.empty()
+                : find(order, order.names(offer), project -> holds(project, hasModel)).stream()
+                        .findFirst();
+    }
+
     /** Returns the project of each job. Projects that exist keep their titles. */
     List<ProcessId> launch(TrainingOrder order, TrainingOffer offer, Optional<String> title, boolean waitsForWorkers) {
         List<String> names = order.names(offer);

@@ -16,6 +16,7 @@ import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.port.training.Distribution;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The task and the encoding that a label column calls for (DATA-08).
@@ -66,6 +67,11 @@ record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUse use, 
                 values.byFrequency().stream().map(Occurrence::value).toList(),
                 column.place(),
                 values::key);
+        RareLabels.check(
+                column.name,
+                values.byFrequency().stream()
+                        .collect(Collectors.toMap(Occurrence::value, Occurrence::count, Long::sum)),
+                options);
         advice.aboutClasses(column.key(), values.byFrequency());
         return new InferredLabel(classes, format, DataSummary.classes(column.name, classes.labels()), values.missing());
     }

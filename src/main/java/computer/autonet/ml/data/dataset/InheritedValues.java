@@ -5,6 +5,8 @@ import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.Preprocessing.CategoricalColumn;
 import computer.autonet.ml.data.table.Cells;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Keeps a new training from copying the identifiers and rare values that an earlier revision stored in its model (DATA-43). */
 public final class InheritedValues {
@@ -31,6 +33,17 @@ public final class InheritedValues {
                             + ", and the new model would keep them",
                     "train a new model, or accept that with --categorical " + String.join(",", columns));
         }
+    }
+
+    /** Whether a model with these preprocessing files has categories that a revision before the sixth has chosen. */
+    public static boolean mayStoreRareValues(Map<String, byte[]> files) {
+        return Optional.of(files)
+                .filter(all -> all.containsKey(Preprocessing.FILE))
+                .map(Preprocessing::from)
+                .filter(model -> !model.revision().isAtLeast(ReaderRevision.SIXTH))
+                .flatMap(model -> model.input().tablePart())
+                .filter(table -> !table.categorical().isEmpty())
+                .isPresent();
     }
 
     /** Only label means record the rows of a value. */

@@ -82,7 +82,7 @@ final class SchemaInference {
             profile.refuseTotalRow();
         }
         if (tags) {
-            label = labelIndex.map(index -> new TagColumn(table, index).infer(progress));
+            label = labelIndex.map(index -> new TagColumn(table, index).infer(options, progress));
         } else {
             labelIndex.ifPresent(index -> useLabel(index, wanted));
         }

@@ -50,7 +50,7 @@ final class TagColumn {
         return cell.isEmpty() || !Cells.isMissing(cell);
     }
 
-    InferredLabel infer(Consumer<String> progress) {
+    InferredLabel infer(ReadOptions options, Consumer<String> progress) {
         var syntax = new TagSyntax();
         var vectors = new TagVectors();
         table.forEach("measuring", row -> {
@@ -64,7 +64,8 @@ final class TagColumn {
         String separator = positions.isPresent() ? TagSets.SEPARATOR : syntax.separator();
         positions.ifPresent(this::addPositions);
         table.forEach("measuring", row -> count(row, separator, positions));
-        List<String> tags = tags();
+        Map<String, Long> counts = counts();
+        List<String> tags = byFrequency(counts).map(Map.Entry::getKey).toList();
         if (tags.size() > ExampleSchema.MAX_TAGS) {
             throw tooMany();
         }
@@ -74,8 +75,9 @@ final class TagColumn {
                     place() + (tags.isEmpty() ? " has no tags" : " has a single tag, " + Cells.list(tags)),
                     "give at least two tags, as in 'bug;login'");
         }
-        notes.report(progress);
         String name = table.columns().get(index);
+        RareLabels.check(name, counts, options);
+        notes.report(progress);
         return new InferredLabel(
                 new TagTarget(Cells.columnKey(name), tags, separator, positions.orElse(null)),
                 ColumnFormat.PLAIN,
@@ -127,8 +129,8 @@ final class TagColumn {
         }
     }
 
-    /** By frequency, and each in its most frequent spelling. */
-    private List<String> tags() {
+    /** The rows of each tag, under its most frequent spelling. */
+    private Map<String, Long> counts() {
         Map<String, String> usual = new HashMap<>();
         Map<String, Long> counts = new TreeMap<>();
         byFrequency(spellings)
@@ -136,7 +138,7 @@ final class TagColumn {
                         usual.computeIfAbsent(TagSyntax.key(spelling.getKey()), key -> spelling.getKey()),
                         spelling.getValue(),
                         Long::sum));
-        return byFrequency(counts).map(Map.Entry::getKey).toList();
+        return counts;
     }
 
     private static Stream<Map.Entry<String, Long>> byFrequency(Map<String, Long> counts) {

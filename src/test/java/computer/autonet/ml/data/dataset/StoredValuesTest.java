@@ -15,8 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,22 @@ class StoredValuesTest {
 
         assertThat(content).contains("gout").doesNotContain("@example", "kuru", "jekyll");
         assertThat(table.notes).anyMatch(note -> note.contains("1 of the 3 values of 'diagnosis'"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"classification, kuru", "tags, flu;kuru"})
+    void aLabelOfFewRowsIsStoredOnlyIfAFlagNamesItsColumn(String task, String rare) throws IOException {
+        String table =
+                ColumnFixture.table("dose,y", 200, i -> i % 50 + ".5," + (i < 4 ? rare : i % 2 == 0 ? "flu" : "gout"));
+
+        assertThatThrownBy(() -> read(table, ReaderRevision.SIXTH, "--task=" + task))
+                .hasMessageContainingAll("'kuru'", "--categorical 'y'");
+        assertThat(read(table, ReaderRevision.SIXTH, "--task=" + task, "--categorical=y")
+                        .model
+                        .toString())
+                .contains("kuru");
+        assertThat(read(table, ReaderRevision.FIFTH, "--task=" + task).model.toString())
+                .contains("kuru");
     }
 
     @Test
@@ -97,6 +115,16 @@ class StoredValuesTest {
         assertThatNoException().isThrownBy(() -> InheritedValues.check(earlier, accepting));
         assertThatNoException()
                 .isThrownBy(() -> InheritedValues.check(earlier, ReadOptions.DEFAULTS.atMost(ReaderRevision.FIFTH)));
+    }
+
+    @Test
+    void onlyAnEarlierReadersCategoriesMayBeRare() throws IOException {
+        Function<Preprocessing, Boolean> risky =
+                model -> InheritedValues.mayStoreRareValues(Map.of(Preprocessing.FILE, PreprocessingJson.write(model)));
+
+        assertThat(risky.apply(read(PATIENTS, ReaderRevision.FIFTH).model)).isTrue();
+        assertThat(risky.apply(read(PATIENTS, ReaderRevision.SIXTH).model)).isFalse();
+        assertThat(InheritedValues.mayStoreRareValues(Map.of())).isFalse();
     }
 
     @Test
