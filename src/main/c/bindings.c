@@ -8,7 +8,7 @@
 #include "kernels.h"
 
 #define METHOD(type, name, ...)                                                \
-    JNIEXPORT type JNICALL Java_computer_autonet_ml_tensor_NativeCalls_##name( \
+    JNIEXPORT type JNICALL Java_computer_autonet_ml_tensor_kernel_NativeCalls_##name( \
         JNIEnv *env, __attribute__((unused)) jclass owner, __VA_ARGS__)
 
 #ifdef __x86_64__

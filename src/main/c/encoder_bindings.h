@@ -2,7 +2,7 @@
 #include "encoder.h"
 
 #define ENCODER_METHOD(type, name, ...)                                         \
-    JNIEXPORT type JNICALL Java_computer_autonet_ml_tensor_EncoderCalls_##name( \
+    JNIEXPORT type JNICALL Java_computer_autonet_ml_tensor_cpu_EncoderCalls_##name( \
         __attribute__((unused)) JNIEnv *env, __attribute__((unused)) jclass owner, __VA_ARGS__)
 
 ENCODER_METHOD(void, load, jint count, jint width, jfloatArray rows_array, jint from, jlong block) {

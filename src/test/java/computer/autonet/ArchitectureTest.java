@@ -27,9 +27,9 @@ import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.DeclaredKind;
 import computer.autonet.base.Kind;
 import computer.autonet.codec.KindCodec;
-import computer.autonet.service.serve.Predictor;
-import computer.autonet.service.serve.RemoteModel;
-import computer.autonet.service.serve.Samples;
+import computer.autonet.service.predict.Predictor;
+import computer.autonet.service.predict.RemoteModel;
+import computer.autonet.service.predict.Samples;
 import computer.autonet.wire.WireMessage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -228,7 +228,7 @@ class ArchitectureTest {
             .resideInAPackage(ROOT + "engine.work..")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage(ROOT + "engine.adversary..");
+            .resideInAPackage(ROOT + "app.demo.adversary..");
 
     @ArchTest
     static final ArchRule packagesOfAppHaveNoCycles =

@@ -13,7 +13,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.service.train.BenchmarkProject;
 import computer.autonet.service.train.TrainingRun;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;

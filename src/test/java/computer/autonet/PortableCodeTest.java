@@ -53,7 +53,7 @@ class PortableCodeTest {
                 new Ban(
                         "use FileAccess or WholeFile.ownerOnly",
                         "Files.getPosixFilePermissions(file)",
-                        "port/file/FileAccess|port/file/FileStamp|terminal/StandardOutput",
+                        "port/file/FileAccess|port/file/FileStamp|terminal/output/StandardOutput",
                         "PosixFile",
                         "\"unix:",
                         "\"posix:"),
@@ -129,7 +129,7 @@ class PortableCodeTest {
                 new Ban(
                         "load it in NativeLibrary, with a fallback in Java",
                         "System.load(file)",
-                        "ml/tensor/NativeLibrary",
+                        "ml/tensor/kernel/NativeLibrary",
                         "System\\.load"));
     }
 

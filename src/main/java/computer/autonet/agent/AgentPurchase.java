@@ -6,7 +6,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Intent;
 import computer.autonet.client.RefusedException;
-import computer.autonet.client.SignedKeys;
+import computer.autonet.client.encryption.SignedKeys;
 import computer.autonet.client.market.AvoidedProviders;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketBuyer;

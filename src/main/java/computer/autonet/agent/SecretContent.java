@@ -3,7 +3,7 @@ package computer.autonet.agent;
 import computer.autonet.ml.data.ArchiveExtractor;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.ScratchFolder;
-import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.port.file.FileFormat;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package computer.autonet.agent;
 
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.Profile;
-import computer.autonet.terminal.ProfileStore;
+import computer.autonet.terminal.profile.Profile;
+import computer.autonet.terminal.profile.ProfileStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

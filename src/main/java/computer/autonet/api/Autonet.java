@@ -2,7 +2,7 @@ package computer.autonet.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.service.train.ModelVerification;
+import computer.autonet.service.train.record.ModelVerification;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.ProjectClosing;

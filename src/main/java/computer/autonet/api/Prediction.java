@@ -3,7 +3,7 @@ package computer.autonet.api;
 import computer.autonet.ml.data.dataset.LearningTask;
 import computer.autonet.port.training.PredictionDetails;
 import computer.autonet.port.training.TagSets;
-import computer.autonet.service.serve.Predictor;
+import computer.autonet.service.predict.Predictor;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;

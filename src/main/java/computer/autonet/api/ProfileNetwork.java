@@ -6,7 +6,7 @@ import computer.autonet.support.Activity;
 import computer.autonet.support.ProgressScope;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GrpcConnector;
-import computer.autonet.terminal.ProfileStore;
+import computer.autonet.terminal.profile.ProfileStore;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SessionSource;
 import java.util.function.Consumer;

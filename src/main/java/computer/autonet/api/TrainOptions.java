@@ -2,7 +2,7 @@ package computer.autonet.api;
 
 import computer.autonet.ml.data.column.DateOrder;
 import computer.autonet.ml.data.dataset.LearningTask;
-import computer.autonet.ml.data.dataset.SplitChoice;
+import computer.autonet.ml.data.dataset.split.SplitChoice;
 import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.ml.selection.ClassWeighting;
 import computer.autonet.protocol.learning.Aggregation;

@@ -10,7 +10,7 @@ import computer.autonet.service.train.TrainingRun;
 import computer.autonet.support.Activity;
 import computer.autonet.support.Notice;
 import computer.autonet.support.ProgressScope;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -11,7 +11,7 @@ import computer.autonet.codec.MessageCodec;
 import computer.autonet.codec.UnfitKindException;
 import computer.autonet.port.file.PrivateFolder;
 import computer.autonet.service.train.Preloader;
-import computer.autonet.terminal.ProfileStore;
+import computer.autonet.terminal.profile.ProfileStore;
 import computer.autonet.v1.GetCertifiedStateRequest;
 import computer.autonet.v1.GetNonceResponse;
 import computer.autonet.v1.Receipt;

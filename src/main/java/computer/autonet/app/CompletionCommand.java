@@ -1,7 +1,7 @@
 package computer.autonet.app;
 
-import computer.autonet.terminal.OutputOptions;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.OutputOptions;
+import computer.autonet.terminal.output.Report;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;

@@ -1,5 +1,6 @@
 package computer.autonet.client;
 
+import computer.autonet.client.court.CourtDockets;
 import com.google.protobuf.Message;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
@@ -88,7 +89,7 @@ public final class NetworkClient {
     private final Witness witness;
     private final Timer timer;
     private final BlobCalls blobs;
-    final CourtDockets dockets = new CourtDockets();
+    public final CourtDockets dockets = new CourtDockets();
     private final Map<QueueKey, ActQueue> queues = new LinkedHashMap<>(16, 0.75f, true);
     private volatile @Nullable LawInForce law;
     volatile @Nullable Consumer<computer.autonet.protocol.message.Message> beforeSending;
@@ -285,7 +286,7 @@ public final class NetworkClient {
         return process(process, 0, 0).thenApply(seen -> decode(process, type, seen.state()));
     }
 
-    static <S> Optional<S> decode(ProcessId process, Class<S> type, Message state) {
+    public static <S> Optional<S> decode(ProcessId process, Class<S> type, Message state) {
         return Optional.of(KindCodec.of(process.kind()).stateFromProto(state))
                 .filter(type::isInstance)
                 .map(type::cast);

@@ -6,7 +6,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.protocol.aggregator.AggregatorState;
-import computer.autonet.protocol.project.CheckJob;
+import computer.autonet.protocol.project.check.CheckJob;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.PendingRound;
 import computer.autonet.protocol.project.ProjectState;

@@ -7,7 +7,7 @@ import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import io.grpc.Status;
 import java.util.Map;
 import java.util.Optional;

@@ -3,10 +3,10 @@ package computer.autonet.terminal;
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.project.BountyRound;
-import computer.autonet.protocol.project.BountyStatus;
-import computer.autonet.protocol.project.HolderOutcome;
-import computer.autonet.protocol.project.HolderPay;
+import computer.autonet.protocol.project.bounty.BountyRound;
+import computer.autonet.protocol.project.bounty.BountyStatus;
+import computer.autonet.protocol.project.bounty.HolderOutcome;
+import computer.autonet.protocol.project.bounty.HolderPay;
 import computer.autonet.protocol.task.BountyFloor;
 import java.util.Locale;
 

@@ -1,5 +1,11 @@
 package computer.autonet.terminal;
 
+import computer.autonet.terminal.profile.SavedCheckpoint;
+import computer.autonet.terminal.profile.ProfileStore;
+import computer.autonet.terminal.profile.ProfilePins;
+import computer.autonet.terminal.profile.ProfileOption;
+import computer.autonet.terminal.profile.ProfileConnection;
+import computer.autonet.terminal.profile.Profile;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Kind;
@@ -13,7 +19,7 @@ import computer.autonet.client.Witness;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.support.net.Egress;
-import computer.autonet.terminal.ProfileConnection.Link;
+import computer.autonet.terminal.profile.ProfileConnection.Link;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,8 +33,8 @@ import picocli.CommandLine.Option;
 /** The gateway to connect to. From a comma-separated list, the first reachable one is used. */
 @Topic("Gateway")
 public final class GatewayAddress {
-    static final String VARIABLE = "AUTONET_GATEWAY";
-    static final String TRUST = "--trust-gateway";
+    public static final String VARIABLE = "AUTONET_GATEWAY";
+    public static final String TRUST = "--trust-gateway";
 
     private static final int MAX_PEM_BYTES = 4 << 20;
 
@@ -61,8 +67,8 @@ public final class GatewayAddress {
     private Optional<SavedCheckpoint> checkpoint = Optional.empty();
     private ProfilePins pins = ProfilePins.inMemory();
     private boolean boundsClock;
-    final GatewayNotes notes = new GatewayNotes();
-    boolean trustsGateway;
+    public final GatewayNotes notes = new GatewayNotes();
+    public boolean trustsGateway;
 
     /** The gateways of a profile, with its pins. */
     public static GatewayAddress of(ProfileStore store, Profile saved) {
@@ -95,7 +101,7 @@ public final class GatewayAddress {
     }
 
     /** Takes from the profile what neither a flag nor a variable sets. */
-    void fill(Profile saved, GivenFlags given) {
+    public void fill(Profile saved, GivenFlags given) {
         use(ProfileStore.ofUser(), saved);
         if (!ProfileOption.isSet(given, "--gateway", VARIABLE)) {
             gateway = format(saved.gateways());

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Tells the user how far a gateway's answers are verified. Notes can be held back, so that a command that fails prints only its error. */
-final class GatewayNotes {
+public final class GatewayNotes {
     /** A server connects again and again, and may get another reason each time. */
     private static final int MAX_NOTES = 16;
 
@@ -21,13 +21,13 @@ final class GatewayNotes {
     private long nextWaitMillis = Long.MIN_VALUE;
 
     /** @param hold whether notes wait for {@link #release} */
-    synchronized void sendTo(Consumer<String> receiver, boolean hold) {
+    public synchronized void sendTo(Consumer<String> receiver, boolean hold) {
         lines = receiver;
         holding = hold;
     }
 
     /** Says it once. */
-    synchronized void note(String line) {
+    public synchronized void note(String line) {
         if (noted.size() < MAX_NOTES && noted.add(line)) {
             held.add(line);
             if (!holding) {
@@ -36,17 +36,17 @@ final class GatewayNotes {
         }
     }
 
-    synchronized void release() {
+    public synchronized void release() {
         holding = false;
         held.forEach(lines);
         held.clear();
     }
 
-    synchronized void checkpointArrived() {
+    public synchronized void checkpointArrived() {
         nextWaitMillis = Long.MIN_VALUE;
     }
 
-    synchronized void waiting(String subject, long nowMillis) {
+    public synchronized void waiting(String subject, long nowMillis) {
         if (nowMillis >= nextWaitMillis) {
             nextWaitMillis = nowMillis + WAIT_LINE_MILLIS;
             lines.accept("waiting for a checkpoint that covers " + subject);

@@ -1,5 +1,6 @@
 package computer.autonet.terminal;
 
+import computer.autonet.terminal.profile.ProfileConnection;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.RemoteGateway;

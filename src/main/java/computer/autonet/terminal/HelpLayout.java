@@ -1,5 +1,6 @@
 package computer.autonet.terminal;
 
+import computer.autonet.terminal.output.OutputOptions;
 import java.lang.reflect.Field;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ public final class HelpLayout {
 
     private static final String OWN = "Options";
     /** Of {@link OutputOptions} and of picocli's own flags. */
-    static final String LAST = "Output and help";
+    public static final String LAST = "Output and help";
 
     private HelpLayout() {}
 

@@ -1,5 +1,7 @@
 package computer.autonet.terminal;
 
+import computer.autonet.terminal.profile.ProfileOption;
+import computer.autonet.terminal.profile.Profile;
 import computer.autonet.base.Hash;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.keys.KeyFiles;
@@ -48,7 +50,7 @@ public final class KeystoreOptions {
     }
 
     /** Takes from the profile what neither a flag nor a variable sets. Its password and identity fit only its own keystore. */
-    void fill(Profile saved, GivenFlags given) {
+    public void fill(Profile saved, GivenFlags given) {
         if (!ProfileOption.isSet(given, "--keystore", "AUTONET_KEYSTORE")) {
             keystore = saved.keystore().orElse(keystore);
         } else if (!isKeystoreOf(saved)) {
@@ -61,7 +63,7 @@ public final class KeystoreOptions {
         belongsToProfile = isKeystoreOf(saved) || savedIdentity.isPresent();
     }
 
-    boolean isKeystoreOf(Profile saved) {
+    public boolean isKeystoreOf(Profile saved) {
         return saved.keystore().equals(Optional.of(keystore.toAbsolutePath().normalize()));
     }
 

@@ -1,5 +1,7 @@
 package computer.autonet.terminal;
 
+import computer.autonet.terminal.output.Reports;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Risk;

@@ -1,5 +1,6 @@
 package computer.autonet.terminal;
 
+import computer.autonet.terminal.output.Report;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;

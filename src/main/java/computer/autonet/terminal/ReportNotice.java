@@ -1,10 +1,11 @@
 package computer.autonet.terminal;
 
+import computer.autonet.terminal.output.Report;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.JuryDuty;
-import computer.autonet.client.ProjectReports;
+import computer.autonet.client.court.JuryDuty;
+import computer.autonet.client.court.ProjectReports;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Risk;
 import computer.autonet.protocol.court.ReportTrial;

@@ -1,5 +1,7 @@
 package computer.autonet.terminal;
 
+import computer.autonet.terminal.output.Report;
+import computer.autonet.terminal.profile.ProfilePins;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
@@ -94,7 +96,7 @@ public final class Session implements AutoCloseable {
         this(new NetworkClient(gateway, Witness.NONE, timer), ProfilePins.inMemory(), address, timeout, onClose);
     }
 
-    Session(NetworkClient client, ProfilePins pins, HostPort address, Duration timeout, Runnable onClose) {
+    public Session(NetworkClient client, ProfilePins pins, HostPort address, Duration timeout, Runnable onClose) {
         this.pausesMillis = PAUSES_MILLIS;
         this.client = client;
         this.pins = pins;

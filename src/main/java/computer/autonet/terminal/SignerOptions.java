@@ -20,7 +20,7 @@ public final class SignerOptions {
     String name = "";
 
     /** Falls back on the profile's identity; false if there is no signer. */
-    boolean resolve(GivenFlags given) {
+    public boolean resolve(GivenFlags given) {
         Optional<String> signer = keystore.identity(given.has("--as") ? name : null);
         name = signer.orElse("");
         return signer.isPresent();

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.api.Progress;
 import computer.autonet.api.TrainResult;
 import computer.autonet.base.Hash;
-import computer.autonet.terminal.ProfileStore;
+import computer.autonet.terminal.profile.ProfileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.model.onnx.SampleGraphs;
 import computer.autonet.ml.model.vision.TinyBackbone;
 import computer.autonet.port.training.SavedModel;

@@ -2,7 +2,7 @@ package computer.autonet.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.ml.data.folder.RecordedFolder;
+import computer.autonet.ml.folder.RecordedFolder;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import computer.autonet.gateway.http.Browser;
-import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.GuidePage;
 import computer.autonet.testkit.LocalModels;

@@ -4,8 +4,8 @@ import static computer.autonet.support.JsonMappers.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
-import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.hub.PretrainedDecoder;
+import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.GuidePage;
 import computer.autonet.testkit.TestData;

@@ -5,7 +5,7 @@ import static computer.autonet.support.JsonMappers.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.terminal.ProfileStore;
+import computer.autonet.terminal.profile.ProfileStore;
 import computer.autonet.testkit.Forked;
 import java.io.IOException;
 import java.io.InputStream;

@@ -9,7 +9,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
-import computer.autonet.client.Readers;
+import computer.autonet.client.encryption.Readers;
 import computer.autonet.engine.governance.jury.MachineJudge;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeTranscript;

@@ -1,5 +1,7 @@
 package computer.autonet.client;
 
+import computer.autonet.client.encryption.SignedKeys;
+import computer.autonet.client.encryption.Readers;
 import static computer.autonet.client.ShownOffer.sign;
 import static computer.autonet.testkit.People.ALICE;
 import static computer.autonet.testkit.People.BOB;

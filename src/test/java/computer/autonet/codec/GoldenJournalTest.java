@@ -43,7 +43,7 @@ import computer.autonet.protocol.process.Receipts;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.TimeMark;
 import computer.autonet.protocol.program.ProgramEvent;
-import computer.autonet.protocol.project.BountyLedger;
+import computer.autonet.protocol.project.bounty.BountyLedger;
 import computer.autonet.protocol.project.DeclaredModel;
 import computer.autonet.protocol.project.Lineup;
 import computer.autonet.protocol.project.OwnerData;

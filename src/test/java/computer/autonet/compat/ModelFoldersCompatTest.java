@@ -11,7 +11,7 @@ import computer.autonet.api.PredictOptions;
 import computer.autonet.api.Progress;
 import computer.autonet.api.VerifyOptions;
 import computer.autonet.codec.GenesisCodec;
-import computer.autonet.ml.data.folder.ModelStatement;
+import computer.autonet.ml.folder.ModelStatement;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Printed;
 import java.io.IOException;

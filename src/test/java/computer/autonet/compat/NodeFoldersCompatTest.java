@@ -20,7 +20,7 @@ import computer.autonet.client.RemoteGateway;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.LogsSnapshot;
-import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.governance.checkpoint.Certifier;
 import computer.autonet.engine.sync.SnapshotKeys;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.file.Folders;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelOrigin;
 import computer.autonet.port.training.SavedModel;

@@ -25,7 +25,7 @@ import org.objectweb.asm.tree.MethodNode;
 class RemovedChecksTest {
     @ParameterizedTest
     @CsvSource({
-        "terminal.ProfilePins, first, mandate revoke, of another network",
+        "terminal.profile.ProfilePins, first, mandate revoke, of another network",
         "client.Verification, requireClock, account transfer, now_millis",
         "client.RepeatableCommands, includes, account transfer, NONCE_USED",
         "codec.CertifiedAnswers, require, jury open, up to the STATE",

@@ -73,7 +73,7 @@ class StoryCoverageTest {
         for (String layer : List.of("engine", "service")) {
             try (Stream<Path> files = Files.walk(Path.of("src/main/java/computer/autonet", layer))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    if (!file.startsWith("src/main/java/computer/autonet/engine/adversary")
+                    if (!file.startsWith("src/main/java/computer/autonet/app/demo/adversary")
                             && SUBMITS.matcher(Files.readString(file)).find()) {
                         found.add(file.getFileName().toString().replace(".java", ""));
                     }

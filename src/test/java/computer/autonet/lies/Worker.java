@@ -14,7 +14,7 @@ import computer.autonet.service.work.Console;
 import computer.autonet.service.work.JoinPolicy;
 import computer.autonet.service.work.ParticipantConfig;
 import computer.autonet.service.work.ProjectWork;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;

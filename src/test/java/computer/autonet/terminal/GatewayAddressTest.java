@@ -1,5 +1,6 @@
 package computer.autonet.terminal;
 
+import computer.autonet.terminal.profile.Profile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

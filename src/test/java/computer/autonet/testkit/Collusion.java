@@ -4,7 +4,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.engine.work.training.CoordinatorDuty;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
-import computer.autonet.engine.work.training.OpenedTrace;
+import computer.autonet.engine.work.training.replay.OpenedTrace;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.SolverDuty;
 import computer.autonet.port.training.Examples;

@@ -4,7 +4,7 @@ import static computer.autonet.support.JsonMappers.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.weights.StoredTensor;
 import computer.autonet.support.SafetensorsHeader;
 import java.io.IOException;

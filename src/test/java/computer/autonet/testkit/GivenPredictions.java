@@ -1,7 +1,7 @@
 package computer.autonet.testkit;
 
-import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.ml.data.folder.RecordVersion;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.folder.RecordVersion;
 import computer.autonet.ml.evaluation.ClassificationMetrics;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.evaluation.PermutationImportance;

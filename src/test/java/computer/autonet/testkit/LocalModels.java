@@ -7,7 +7,7 @@ import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.dataset.TextUse;
-import computer.autonet.ml.data.folder.ModelCard;
+import computer.autonet.ml.folder.ModelCard;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.bert.BertFamily;
 import computer.autonet.ml.model.bert.EncoderShape;

@@ -6,7 +6,7 @@ import computer.autonet.client.Timer;
 import computer.autonet.client.TrustedCheckpoint;
 import computer.autonet.client.Verification;
 import computer.autonet.client.Witness;
-import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.governance.checkpoint.Certifier;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.service.node.Node;
 import java.util.List;

@@ -1,9 +1,9 @@
 package computer.autonet.testkit;
 
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.JuryDuty;
+import computer.autonet.client.court.JuryDuty;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.ProjectReports;
+import computer.autonet.client.court.ProjectReports;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.trial.TrialState;
 import java.util.concurrent.CompletionStage;

@@ -10,7 +10,7 @@ import computer.autonet.client.TrustedCheckpoint;
 import computer.autonet.client.Verification;
 import computer.autonet.client.Witness;
 import computer.autonet.codec.SealedEntry;
-import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.governance.checkpoint.Certifier;
 import computer.autonet.engine.sync.StateServer;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.KeyUse;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.app.Main;
 import computer.autonet.cli.train.TrainRuns;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.selection.InitialModel;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.ModelDesigner;

@@ -6,7 +6,7 @@ import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.support.OperatingSystem;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.TimeConverters;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.federation.FederatedLearner;
 import computer.autonet.ml.federation.SingleMemberSums;
 import computer.autonet.ml.federation.StudyResult;

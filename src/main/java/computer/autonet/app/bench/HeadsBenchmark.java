@@ -1,7 +1,7 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.ml.data.hub.ModelHub;
-import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.hub.ModelHub;
+import computer.autonet.ml.hub.PretrainedModel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

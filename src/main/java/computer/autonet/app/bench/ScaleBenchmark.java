@@ -2,7 +2,7 @@ package computer.autonet.app.bench;
 
 import computer.autonet.app.bench.sim.ProtocolCosts;
 import computer.autonet.protocol.crypto.NativeBulk;
-import computer.autonet.service.train.LoraScaling;
+import computer.autonet.service.train.plan.LoraScaling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package computer.autonet.app.bench;
 
 import computer.autonet.app.bench.sim.ProtocolCosts;
-import computer.autonet.service.train.LoraScaling;
+import computer.autonet.service.train.plan.LoraScaling;
 import java.util.Map;
 
 /**

@@ -4,7 +4,7 @@ import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.support.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Path;

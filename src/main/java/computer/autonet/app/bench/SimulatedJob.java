@@ -8,7 +8,7 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.service.train.BenchmarkProject;
-import computer.autonet.service.train.LoraScaling;
+import computer.autonet.service.train.plan.LoraScaling;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
 import java.util.Collections;

@@ -4,7 +4,7 @@ import computer.autonet.app.bench.sim.ProtocolCosts;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
-import computer.autonet.service.train.SuccessiveHalving;
+import computer.autonet.service.train.search.SuccessiveHalving;
 import java.util.List;
 
 /**

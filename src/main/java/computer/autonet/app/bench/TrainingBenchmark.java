@@ -1,6 +1,6 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.ml.tensor.CpuFeatures;
+import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import computer.autonet.port.training.ModelFamily;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -20,7 +20,7 @@ import computer.autonet.service.node.SiblingJvm;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.Program;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;

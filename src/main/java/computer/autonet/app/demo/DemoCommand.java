@@ -11,7 +11,7 @@ import computer.autonet.cli.progress.Stopping;
 import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.service.migrate.EarlierRelease;
 import computer.autonet.support.OperatingSystem;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

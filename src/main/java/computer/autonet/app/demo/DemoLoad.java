@@ -6,7 +6,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.progress.Screen;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.governance.checkpoint.Certifier;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.account.AccountCommand;

@@ -1,6 +1,6 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Program;

@@ -14,7 +14,7 @@ import computer.autonet.port.training.GreyImages;
 import computer.autonet.process.host.Request;
 import computer.autonet.protocol.task.Quorum;
 import computer.autonet.service.local.LocalFederation;
-import computer.autonet.service.train.MemberProgress;
+import computer.autonet.service.train.federation.MemberProgress;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Program;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package computer.autonet.app.demo;
 import computer.autonet.api.Autonet;
 import computer.autonet.api.TrainOptions;
 import computer.autonet.cli.progress.TrainingScreen;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Program;
 import java.io.IOException;
 import java.io.PrintStream;

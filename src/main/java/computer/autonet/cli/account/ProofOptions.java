@@ -8,7 +8,7 @@ import computer.autonet.codec.StateProof;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.OutputFile;
 import computer.autonet.terminal.Parse;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
 import java.nio.file.Path;

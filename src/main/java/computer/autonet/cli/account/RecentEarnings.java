@@ -13,7 +13,7 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.ReadEntriesRequest;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package computer.autonet.cli.account;
 import computer.autonet.base.Hash;
 import computer.autonet.client.internal.ProviderRecords;
 import computer.autonet.protocol.solver.ProviderRecord;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.time.Instant;
 import java.util.Optional;

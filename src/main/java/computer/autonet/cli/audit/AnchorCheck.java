@@ -7,7 +7,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.port.BridgeChain;
 import computer.autonet.protocol.bridge.BridgeContracts;
 import computer.autonet.protocol.bridge.EvmWords;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.Optional;
 
 /**

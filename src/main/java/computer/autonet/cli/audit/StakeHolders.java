@@ -5,7 +5,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.List;

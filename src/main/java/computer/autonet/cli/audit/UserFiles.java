@@ -11,7 +11,7 @@ import computer.autonet.protocol.storage.Zones;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.GatewayOptions;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.ListBlobsRequest;
 import computer.autonet.v1.SpreadBlob;

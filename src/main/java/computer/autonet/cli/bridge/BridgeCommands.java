@@ -22,7 +22,7 @@ import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.KeystoreOptions;
 import computer.autonet.terminal.PayeeOptions;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.SignerOptions;
 import java.net.URI;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import computer.autonet.engine.bridge.BridgeRelayer;
 import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.service.bridge.BridgeService;
 import computer.autonet.terminal.CliContext;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;

@@ -18,7 +18,7 @@ import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.bridge.VoteTopic;
 import computer.autonet.service.bridge.BridgeService;
 import computer.autonet.terminal.Program;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

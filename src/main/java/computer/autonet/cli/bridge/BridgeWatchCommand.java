@@ -19,7 +19,7 @@ import computer.autonet.service.bridge.WatcherDuty;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GivenFlags;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.TimeConverters;
 import java.nio.file.Path;

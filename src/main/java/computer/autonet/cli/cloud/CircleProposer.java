@@ -15,7 +15,7 @@ import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.service.cloud.CloudClient;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Program;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.util.List;
 

@@ -16,7 +16,7 @@ import computer.autonet.service.cloud.CloudClient;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SignerOptions;

@@ -13,7 +13,7 @@ import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.terminal.IdLookup;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -17,7 +17,7 @@ import computer.autonet.protocol.proposal.ProposalRules;
 import computer.autonet.protocol.trial.TrialRules;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Parse;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.time.Duration;
 import java.util.Collections;

@@ -11,7 +11,7 @@ import computer.autonet.protocol.dao.ProjectMeasures;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.terminal.ProjectClosing;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import computer.autonet.port.llm.Writer;
 import computer.autonet.protocol.proposal.Motion;
 import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

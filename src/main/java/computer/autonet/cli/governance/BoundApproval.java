@@ -10,7 +10,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.proposal.Motion;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.IdLookup;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.util.ArrayList;
 import java.util.List;

@@ -17,7 +17,7 @@ import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Parse;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.TextFile;
 import java.io.IOException;

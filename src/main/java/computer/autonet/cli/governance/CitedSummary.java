@@ -2,7 +2,7 @@ package computer.autonet.cli.governance;
 
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.Writer;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

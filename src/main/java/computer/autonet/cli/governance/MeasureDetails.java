@@ -4,7 +4,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.proposal.Motion;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

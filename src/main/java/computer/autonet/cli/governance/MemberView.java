@@ -17,7 +17,7 @@ import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.protocol.proposal.Remark;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.IdLookup;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

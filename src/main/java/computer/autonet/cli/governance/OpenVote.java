@@ -8,7 +8,7 @@ import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.protocol.dao.Tabled;
 import computer.autonet.protocol.proposal.Motion;
 import computer.autonet.protocol.proposal.ProposalState;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.time.Instant;
 import java.util.ArrayList;

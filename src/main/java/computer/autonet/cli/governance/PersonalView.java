@@ -1,7 +1,7 @@
 package computer.autonet.cli.governance;
 
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.List;
 import java.util.Map;
 

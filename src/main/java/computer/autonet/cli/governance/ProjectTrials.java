@@ -1,12 +1,12 @@
 package computer.autonet.cli.governance;
 
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.ProjectReviews;
+import computer.autonet.client.court.ProjectReviews;
 import computer.autonet.protocol.court.Docket;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.trial.Matter;
 import computer.autonet.protocol.trial.TrialState;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.util.ArrayList;
 import java.util.List;

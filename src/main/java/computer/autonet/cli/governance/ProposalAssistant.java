@@ -8,7 +8,7 @@ import computer.autonet.port.llm.Writer;
 import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.proposal.Motion;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -22,7 +22,7 @@ import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.protocol.proposal.Remark;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Program;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

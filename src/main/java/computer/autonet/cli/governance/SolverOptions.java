@@ -12,7 +12,7 @@ import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.problem.Numbers;
 import computer.autonet.protocol.problem.Piece;
 import computer.autonet.protocol.problem.ProblemState.Posed;
-import computer.autonet.service.serve.RemoteModel;
+import computer.autonet.service.predict.RemoteModel;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;

@@ -8,7 +8,7 @@ import computer.autonet.protocol.project.NamedMembers;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package computer.autonet.cli.governance;
 
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.trial.TrialState;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;

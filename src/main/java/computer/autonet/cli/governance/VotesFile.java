@@ -10,7 +10,7 @@ import computer.autonet.protocol.charter.Electorate;
 import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Parse;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -11,7 +11,7 @@ import computer.autonet.protocol.autoid.AutoId;
 import computer.autonet.protocol.autoid.IdLineage;
 import computer.autonet.protocol.autoid.IdRow;
 import computer.autonet.terminal.IdLookup;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.security.cert.X509Certificate;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import computer.autonet.protocol.autoid.AutoId;
 import computer.autonet.protocol.autoid.AutoidEvent;
 import computer.autonet.protocol.autoid.IdPayment;
 import computer.autonet.protocol.process.Event;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.ProviderHistory;
 import computer.autonet.protocol.program.ProgramState;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.util.List;
 import java.util.Locale;

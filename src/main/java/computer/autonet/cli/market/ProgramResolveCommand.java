@@ -14,7 +14,7 @@ import computer.autonet.service.batch.LogPurchase;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Session;
 import java.security.SecureRandom;
 import java.util.Optional;

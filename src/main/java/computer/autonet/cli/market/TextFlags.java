@@ -8,7 +8,7 @@ import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.service.batch.FileRequest;
 import computer.autonet.service.batch.PromptSettings;
-import computer.autonet.service.serve.PredictionOutput;
+import computer.autonet.service.predict.PredictionOutput;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.TextFile;
 import computer.autonet.terminal.Topic;

@@ -16,7 +16,7 @@ import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Connector;
 import computer.autonet.terminal.ExpectedFailures;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
 import java.nio.file.Path;

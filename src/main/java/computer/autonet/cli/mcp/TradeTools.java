@@ -25,7 +25,7 @@ import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.PaidAnswer;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.terminal.Parse;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.util.List;

@@ -4,7 +4,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.cli.pipe.StandardContext;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.GatewayOptions;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.SignerOptions;
 import java.io.IOException;
 import java.nio.file.Path;

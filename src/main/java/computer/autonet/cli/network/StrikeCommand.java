@@ -8,7 +8,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SignerOptions;
 import java.io.IOException;

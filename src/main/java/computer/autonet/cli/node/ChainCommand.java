@@ -6,7 +6,7 @@ import computer.autonet.port.ChainException;
 import computer.autonet.port.file.WorkingFolder;
 import computer.autonet.port.keys.KeysException;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;

@@ -15,7 +15,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Password;
 import computer.autonet.terminal.TimeConverters;
 import java.math.BigDecimal;

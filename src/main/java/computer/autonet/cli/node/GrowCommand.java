@@ -22,7 +22,7 @@ import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.GrpcConnector;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Program;
 import computer.autonet.v1.SporeNote;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.GatewayAddress;
-import computer.autonet.terminal.Profile;
+import computer.autonet.terminal.profile.Profile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

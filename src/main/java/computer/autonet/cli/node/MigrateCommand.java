@@ -8,7 +8,7 @@ import computer.autonet.service.migrate.LegacySource;
 import computer.autonet.service.migrate.Migration;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Program;
 import java.io.IOException;
 import java.nio.file.Files;

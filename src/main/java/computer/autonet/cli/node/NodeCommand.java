@@ -24,7 +24,7 @@ import computer.autonet.service.work.ParticipantConfig;
 import computer.autonet.service.work.ProjectTargets;
 import computer.autonet.support.OperatingSystem;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.TextFile;
 import java.io.IOException;

@@ -17,7 +17,7 @@ import computer.autonet.service.work.Console;
 import computer.autonet.support.OperatingSystem;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GivenFlags;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.SignerOptions;
 import java.io.IOException;
 import java.nio.file.Path;

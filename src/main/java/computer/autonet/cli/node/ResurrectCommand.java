@@ -2,8 +2,8 @@ package computer.autonet.cli.node;
 
 import computer.autonet.audit.Backup;
 import computer.autonet.protocol.program.ProgramState;
-import computer.autonet.terminal.OutputOptions;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.OutputOptions;
+import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.v1.ClusterMember;
 import computer.autonet.v1.GetClusterResponse;
 import computer.autonet.v1.HostedShard;

@@ -1,7 +1,7 @@
 package computer.autonet.cli.node;
 
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package computer.autonet.cli.node;
 
 import computer.autonet.base.Hash;
-import computer.autonet.engine.governance.CertifiedPast;
+import computer.autonet.engine.governance.checkpoint.CertifiedPast;
 import computer.autonet.service.work.Console;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.GatewayAddress;

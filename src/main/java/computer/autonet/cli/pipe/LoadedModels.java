@@ -2,7 +2,7 @@ package computer.autonet.cli.pipe;
 
 import computer.autonet.api.Model;
 import computer.autonet.base.Hash;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.terminal.CliException;
 import java.io.IOException;

@@ -15,7 +15,7 @@ import computer.autonet.cli.train.TrainCommand;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.support.ProgressScope;
 import computer.autonet.terminal.KeystoreOptions;
-import computer.autonet.terminal.ProfileOption;
+import computer.autonet.terminal.profile.ProfileOption;
 import java.io.PrintWriter;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;

@@ -17,7 +17,7 @@ import computer.autonet.protocol.program.ProgramRequest;
 import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.program.Results;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.NumberedAnswer;
 import java.time.Instant;

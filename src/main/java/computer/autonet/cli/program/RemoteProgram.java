@@ -18,7 +18,7 @@ import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayLogSource;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.GetAnswerRequest;

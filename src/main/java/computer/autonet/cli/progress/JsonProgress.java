@@ -3,7 +3,7 @@ package computer.autonet.cli.progress;
 import static computer.autonet.support.JsonMappers.JSON;
 
 import computer.autonet.support.DaemonThreads;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import java.io.PrintStream;
 
 /** Progress for a program that drives the command: one JSON object per line, with a type and a text (CLI-20). */

@@ -1,7 +1,7 @@
 package computer.autonet.cli.progress;
 
 import computer.autonet.support.DaemonThreads;
-import computer.autonet.terminal.PhaseLine;
+import computer.autonet.terminal.output.PhaseLine;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

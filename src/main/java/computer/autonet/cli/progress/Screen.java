@@ -1,11 +1,11 @@
 package computer.autonet.cli.progress;
 
-import static computer.autonet.terminal.PhaseLine.CLEAR_ROW;
-import static computer.autonet.terminal.PhaseLine.COLUMNS;
+import static computer.autonet.terminal.output.PhaseLine.CLEAR_ROW;
+import static computer.autonet.terminal.output.PhaseLine.COLUMNS;
 
 import computer.autonet.api.Progress;
 import computer.autonet.base.TerminalText;
-import computer.autonet.terminal.PhaseLine;
+import computer.autonet.terminal.output.PhaseLine;
 import java.io.PrintStream;
 import java.util.Locale;
 

@@ -1,7 +1,7 @@
 package computer.autonet.cli.progress;
 
 import computer.autonet.api.Progress;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import java.io.PrintStream;
 import java.util.function.Consumer;
 import java.util.function.Function;

@@ -1,6 +1,6 @@
 package computer.autonet.cli.project;
 
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.Locale;
 
 /** Estimates how well a round committee of a given size resists dishonest coordinators (docs/spec/draw.md). */

@@ -6,7 +6,7 @@ import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package computer.autonet.cli.project;
 
 import computer.autonet.terminal.GatewayOptions;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import java.util.OptionalInt;
 
 /** Further flags of {@code infer} that replace the gateway's free inference. The application supplies them. */

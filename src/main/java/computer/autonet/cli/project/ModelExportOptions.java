@@ -1,7 +1,7 @@
 package computer.autonet.cli.project;
 
 import computer.autonet.port.training.ModelFiles;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -21,7 +21,7 @@ import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.PercentConverter;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.TimeConverters;
 import computer.autonet.terminal.Topic;
 import java.nio.file.Path;

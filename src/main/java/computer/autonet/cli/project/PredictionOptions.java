@@ -1,12 +1,12 @@
 package computer.autonet.cli.project;
 
 import computer.autonet.port.training.ModelFiles;
-import computer.autonet.service.serve.PredictionOutput;
-import computer.autonet.service.serve.PredictionOutput.ResultSource;
-import computer.autonet.service.serve.PredictionOutput.Shape;
-import computer.autonet.service.serve.Predictor;
-import computer.autonet.terminal.OutputOptions;
-import computer.autonet.terminal.Report;
+import computer.autonet.service.predict.PredictionOutput;
+import computer.autonet.service.predict.PredictionOutput.ResultSource;
+import computer.autonet.service.predict.PredictionOutput.Shape;
+import computer.autonet.service.predict.Predictor;
+import computer.autonet.terminal.output.OutputOptions;
+import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.terminal.ProjectStatus;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.ReportNotice;
 import computer.autonet.terminal.Session;
 import java.util.LinkedHashMap;

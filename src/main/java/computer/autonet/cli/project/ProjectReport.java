@@ -14,7 +14,7 @@ import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.task.VoidReason;
 import computer.autonet.terminal.ProjectStatus;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,12 +2,12 @@ package computer.autonet.cli.project;
 
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.law.Unit;
-import computer.autonet.protocol.project.CheckStep;
+import computer.autonet.protocol.project.check.CheckStep;
 import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.PendingRound;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.UpdateCheck;
-import computer.autonet.terminal.Report;
+import computer.autonet.protocol.project.check.UpdateCheck;
+import computer.autonet.terminal.output.Report;
 import java.time.Instant;
 import java.util.List;
 

@@ -9,7 +9,7 @@ import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.service.serve.MarketBackend;
-import computer.autonet.service.serve.RemoteModel;
+import computer.autonet.service.predict.RemoteModel;
 import computer.autonet.service.serve.ServedModel;
 import computer.autonet.service.serve.ServedTexts;
 import computer.autonet.support.UserError;

@@ -5,7 +5,7 @@ import computer.autonet.base.Cid;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.codec.Ids;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.v1.SpreadBlob;
 import java.nio.file.Path;
 import java.time.Instant;

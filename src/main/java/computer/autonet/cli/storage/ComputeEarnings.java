@@ -8,7 +8,7 @@ import computer.autonet.protocol.deployment.DeploymentRules;
 import computer.autonet.protocol.deployment.DeploymentState;
 import computer.autonet.protocol.deployment.ProviderBill;
 import computer.autonet.protocol.process.Code;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.util.ArrayList;
 import java.util.List;

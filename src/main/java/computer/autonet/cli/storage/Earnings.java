@@ -4,7 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.agreement.AgreementEvent;
 import computer.autonet.protocol.process.Event;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,8 +2,8 @@ package computer.autonet.cli.storage;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
-import computer.autonet.client.Readers;
-import computer.autonet.client.SealedContent;
+import computer.autonet.client.encryption.Readers;
+import computer.autonet.client.encryption.SealedContent;
 import computer.autonet.port.file.Renames;
 import computer.autonet.port.storage.Compression;
 import computer.autonet.protocol.crypto.SigningKey;

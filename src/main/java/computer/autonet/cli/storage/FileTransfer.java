@@ -19,7 +19,7 @@ import computer.autonet.terminal.Connector;
 import computer.autonet.terminal.FileIds;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.OutputFile;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.GetBlobRequest;
 import computer.autonet.v1.Model;

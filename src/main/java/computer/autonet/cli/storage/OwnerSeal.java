@@ -3,7 +3,7 @@ package computer.autonet.cli.storage;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.SealedContent;
+import computer.autonet.client.encryption.SealedContent;
 import computer.autonet.port.file.UnusableFileException;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.crypto.SigningKey;

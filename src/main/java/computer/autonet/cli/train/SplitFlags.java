@@ -1,7 +1,7 @@
 package computer.autonet.cli.train;
 
-import computer.autonet.ml.data.dataset.SplitChoice;
-import computer.autonet.ml.data.dataset.SplitOptions;
+import computer.autonet.ml.data.dataset.split.SplitChoice;
+import computer.autonet.ml.data.dataset.split.SplitOptions;
 import computer.autonet.terminal.Topic;
 import java.nio.file.Path;
 import java.util.Optional;

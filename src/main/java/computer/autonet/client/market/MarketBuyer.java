@@ -9,7 +9,7 @@ import computer.autonet.client.Intent;
 import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Risk;
-import computer.autonet.client.SignedKeys;
+import computer.autonet.client.encryption.SignedKeys;
 import computer.autonet.client.Subscription;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.crypto.HybridKey;

@@ -5,7 +5,7 @@ import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.BannedModels;
+import computer.autonet.client.court.BannedModels;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Observed;

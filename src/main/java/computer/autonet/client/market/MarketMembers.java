@@ -1,15 +1,15 @@
 package computer.autonet.client.market;
 
 import computer.autonet.base.Identity;
-import computer.autonet.client.BlobCipher;
-import computer.autonet.client.ProjectCiphers;
+import computer.autonet.client.encryption.BlobCipher;
+import computer.autonet.client.encryption.ProjectCiphers;
 import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.project.NamedMembers;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

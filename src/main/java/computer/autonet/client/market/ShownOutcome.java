@@ -1,7 +1,7 @@
 package computer.autonet.client.market;
 
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.SignedKeys;
+import computer.autonet.client.encryption.SignedKeys;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketEvent;

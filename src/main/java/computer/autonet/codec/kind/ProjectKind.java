@@ -12,7 +12,7 @@ import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectRules;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import java.util.List;
 
 /** Projects: an AI model with its roster, rounds and budget, founded by an account. */

@@ -8,7 +8,7 @@ import computer.autonet.codec.Vocabulary;
 import computer.autonet.protocol.process.ByVersion;
 import computer.autonet.protocol.process.Existence;
 import computer.autonet.protocol.process.Rules;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.task.TaskCommand;
 import computer.autonet.protocol.task.TaskEvent;
 import computer.autonet.protocol.task.TaskRules;

@@ -3,7 +3,7 @@ package computer.autonet.engine.challenge;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.CourtFiling;
+import computer.autonet.client.court.CourtFiling;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;

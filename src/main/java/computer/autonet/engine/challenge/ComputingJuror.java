@@ -5,7 +5,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Risk;
-import computer.autonet.client.TrialProofs;
+import computer.autonet.client.court.TrialProofs;
 import computer.autonet.client.Verification;
 import computer.autonet.engine.stake.JurorPosition;
 import computer.autonet.engine.stake.RenewalListener;

@@ -4,7 +4,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.BannedModels;
+import computer.autonet.client.court.BannedModels;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.Risk;

@@ -6,7 +6,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
-import computer.autonet.client.BannedModels;
+import computer.autonet.client.court.BannedModels;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;

@@ -16,7 +16,7 @@ import computer.autonet.port.storage.RetentionTimes;
 import computer.autonet.port.storage.TemporaryUploads;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import java.time.Duration;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.protocol.aggregator.AggregatorEvent;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.project.ProjectEvent;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.task.TaskEvent;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;

@@ -1,6 +1,6 @@
 package computer.autonet.engine.work;
 
-import computer.autonet.engine.work.training.SpeedCheck;
+import computer.autonet.engine.work.training.timing.SpeedCheck;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;

@@ -4,7 +4,7 @@ import computer.autonet.client.Replica;
 import computer.autonet.engine.work.training.CheckerDuty;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.ParticipantContext;
-import computer.autonet.protocol.project.CheckJob;
+import computer.autonet.protocol.project.check.CheckJob;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectState;
 import java.util.Comparator;

@@ -17,7 +17,7 @@ import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.ProjectView;
 import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.engine.work.training.SharedData;
-import computer.autonet.engine.work.training.SpeedCheck;
+import computer.autonet.engine.work.training.timing.SpeedCheck;
 import computer.autonet.engine.work.training.TrainingSource;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.port.training.Examples;

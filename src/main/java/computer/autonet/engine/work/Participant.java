@@ -16,7 +16,7 @@ import computer.autonet.protocol.aggregator.AggregatorState;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskState;

@@ -11,7 +11,7 @@ import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.task.TaskState;

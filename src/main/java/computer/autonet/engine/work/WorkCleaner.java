@@ -8,7 +8,7 @@ import computer.autonet.port.training.WorkStore;
 import computer.autonet.protocol.project.OpenProjects;
 import computer.autonet.protocol.project.ProjectAccess;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.support.LateLogger;
 import java.io.UncheckedIOException;

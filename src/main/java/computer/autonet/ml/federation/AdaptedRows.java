@@ -1,7 +1,7 @@
 package computer.autonet.ml.federation;
 
-import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
-import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.NumberTarget;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.TargetEncoding;
 import computer.autonet.port.federation.SecureSums;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.training.EncodedExamples;

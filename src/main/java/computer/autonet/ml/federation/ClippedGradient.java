@@ -2,7 +2,7 @@ package computer.autonet.ml.federation;
 
 import computer.autonet.ml.model.DenseNetwork;
 import computer.autonet.ml.model.ParameterLayout;
-import computer.autonet.ml.tensor.CpuOps;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.port.training.ExampleSchema;

@@ -1,8 +1,8 @@
 package computer.autonet.ml.federation;
 
-import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
-import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
-import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.ClassTarget;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.NumberTarget;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.TargetEncoding;
 import computer.autonet.ml.federation.PrivacyBudget.Release;
 import computer.autonet.ml.federation.PrivacyBudget.Stage;
 import computer.autonet.port.federation.SecureSums;

@@ -1,9 +1,9 @@
 package computer.autonet.ml.federation;
 
 import computer.autonet.ml.data.dataset.ParsedColumn;
-import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
-import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
-import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.ClassTarget;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.NumberTarget;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.TargetEncoding;
 import computer.autonet.ml.model.CpuModel;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.port.federation.SecureSums;

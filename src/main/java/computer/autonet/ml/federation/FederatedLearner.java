@@ -5,7 +5,7 @@ import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.Persons;
-import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.federation.PrivacyBudget.Stage;
 import computer.autonet.port.federation.SecureSums;

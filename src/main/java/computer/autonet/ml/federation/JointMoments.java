@@ -1,7 +1,7 @@
 package computer.autonet.ml.federation;
 
 import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.NumberTarget;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.federation.PrivacyBudget.Release;
 import computer.autonet.ml.federation.PrivacyBudget.Stage;

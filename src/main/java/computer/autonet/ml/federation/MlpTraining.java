@@ -1,9 +1,9 @@
 package computer.autonet.ml.federation;
 
 import computer.autonet.ml.data.dataset.MemberTable;
-import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
-import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.ClassTarget;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.TargetEncoding;
 import computer.autonet.ml.model.CpuModel;
 import computer.autonet.ml.model.DenseNetwork;
 import computer.autonet.ml.model.RandomExamples;

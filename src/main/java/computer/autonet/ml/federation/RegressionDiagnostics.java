@@ -1,6 +1,6 @@
 package computer.autonet.ml.federation;
 
-import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.NumberTarget;
 import computer.autonet.ml.evaluation.CalibrationBin;
 import computer.autonet.ml.evaluation.ConfidenceInterval;
 import computer.autonet.port.training.Metric;

@@ -1,7 +1,7 @@
 package computer.autonet.ml.federation;
 
-import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.ml.data.folder.ModelCard;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.folder.ModelCard;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.report.HtmlReport;
 import computer.autonet.ml.report.StudyPage;

@@ -4,7 +4,7 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ExampleBatches;
 import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;

@@ -4,7 +4,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.ml.data.dataset.MemberReading;
 import computer.autonet.ml.data.dataset.MemberTable;
 import computer.autonet.ml.data.dataset.ParsedColumn;
-import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.TargetEncoding;
 import computer.autonet.port.federation.SecureSums;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.training.SavedModel;

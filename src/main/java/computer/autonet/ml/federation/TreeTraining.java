@@ -1,7 +1,7 @@
 package computer.autonet.ml.federation;
 
 import computer.autonet.ml.data.dataset.MemberTable;
-import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.trees.JointBins;
 import computer.autonet.ml.model.trees.JointBooster;

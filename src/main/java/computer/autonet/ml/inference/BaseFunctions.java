@@ -1,10 +1,10 @@
 package computer.autonet.ml.inference;
 
 import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.folder.ModelFolder;
-import computer.autonet.ml.data.hub.ModelHub;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
-import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.folder.ModelFolder;
+import computer.autonet.ml.hub.ModelHub;
+import computer.autonet.ml.hub.PretrainedDecoder;
+import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.FrozenBlobs;
 import computer.autonet.ml.model.bert.BaseEncoder;

@@ -1,6 +1,6 @@
 package computer.autonet.ml.inference;
 
-import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.model.DeclaredHead;
 import computer.autonet.ml.model.bert.BaseEncoder;
 import computer.autonet.port.market.MarketFunction;

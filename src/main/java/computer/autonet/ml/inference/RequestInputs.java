@@ -9,7 +9,7 @@ import computer.autonet.ml.data.column.CellTally;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.RegionZones;
 import computer.autonet.ml.data.dataset.PredictionInputs;
-import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.port.file.FileFormat;

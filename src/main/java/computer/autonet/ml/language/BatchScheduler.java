@@ -3,7 +3,7 @@ package computer.autonet.ml.language;
 import computer.autonet.ml.model.llama.LlamaDecoder;
 import computer.autonet.ml.model.llama.LlamaDecoder.Sequence;
 import computer.autonet.ml.tensor.KeyValueCache;
-import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.port.language.GenerationException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

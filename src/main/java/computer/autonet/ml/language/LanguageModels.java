@@ -2,10 +2,10 @@ package computer.autonet.ml.language;
 
 import computer.autonet.base.Causes;
 import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.ml.data.folder.ModelFolder;
-import computer.autonet.ml.data.hub.ModelHub;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.folder.ModelFolder;
+import computer.autonet.ml.hub.ModelHub;
+import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.DeclaredHead;

@@ -1,6 +1,6 @@
 package computer.autonet.ml.language;
 
-import computer.autonet.ml.tensor.RowSoftmax;
+import computer.autonet.ml.tensor.kernel.RowSoftmax;
 import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.GenerationException;
 import java.util.ArrayList;

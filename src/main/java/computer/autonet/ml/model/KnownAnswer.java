@@ -1,7 +1,7 @@
 package computer.autonet.ml.model;
 
 import computer.autonet.base.Hash;
-import computer.autonet.ml.tensor.CpuFeatures;
+import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;

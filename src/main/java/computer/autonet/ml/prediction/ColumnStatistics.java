@@ -1,7 +1,7 @@
 package computer.autonet.ml.prediction;
 
 import computer.autonet.ml.data.Cancellation;
-import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.port.training.ColumnRange;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.TrainingColumns;

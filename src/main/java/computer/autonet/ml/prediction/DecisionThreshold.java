@@ -1,7 +1,7 @@
 package computer.autonet.ml.prediction;
 
 import computer.autonet.ml.data.dataset.LearningTask;
-import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.port.training.TagSets;
 import computer.autonet.support.UserError;

@@ -1,6 +1,6 @@
 package computer.autonet.ml.prediction;
 
-import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.PredictionDetails;
 import computer.autonet.port.training.SavedModel;

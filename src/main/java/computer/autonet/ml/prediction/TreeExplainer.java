@@ -1,10 +1,10 @@
 package computer.autonet.ml.prediction;
 
 import computer.autonet.ml.data.Cancellation;
-import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.model.trees.TreeShap;
 import computer.autonet.ml.model.trees.TreesFamily;
-import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.PredictionDetails;

@@ -1,8 +1,8 @@
 package computer.autonet.ml.report;
 
 import computer.autonet.ml.data.column.ValueAdjustment;
-import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.ml.data.folder.RecordVersion;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.folder.RecordVersion;
 import computer.autonet.ml.evaluation.CalibrationBin;
 import computer.autonet.ml.evaluation.ClassificationMetrics;
 import computer.autonet.ml.evaluation.PermutationImportance.ColumnEffect;

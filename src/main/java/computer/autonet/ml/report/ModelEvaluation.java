@@ -5,9 +5,9 @@ import static computer.autonet.ml.report.ReportText.decimal;
 import static computer.autonet.ml.report.ReportText.percent;
 import static computer.autonet.ml.report.ReportText.range;
 
-import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.ml.data.dataset.ScoreCaveat;
-import computer.autonet.ml.data.folder.RecordVersion;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.data.dataset.advice.ScoreCaveat;
+import computer.autonet.ml.folder.RecordVersion;
 import computer.autonet.ml.evaluation.ClassCounts;
 import computer.autonet.ml.evaluation.ClassificationMetrics;
 import computer.autonet.ml.evaluation.ConfidenceInterval;

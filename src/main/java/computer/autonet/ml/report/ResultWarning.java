@@ -1,6 +1,6 @@
 package computer.autonet.ml.report;
 
-import computer.autonet.ml.data.folder.RecordVersion;
+import computer.autonet.ml.folder.RecordVersion;
 import computer.autonet.ml.evaluation.ClassCounts;
 import computer.autonet.ml.evaluation.ClassificationMetrics;
 import computer.autonet.ml.evaluation.ConfidenceInterval;

@@ -2,7 +2,7 @@ package computer.autonet.ml.selection;
 
 import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
-import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.model.onnx.UserGraph;
 import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.support.UserError;

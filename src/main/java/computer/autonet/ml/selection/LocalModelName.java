@@ -1,6 +1,6 @@
 package computer.autonet.ml.selection;
 
-import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.model.trees.TreesFamily;
 import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.port.training.ModelDesigner;

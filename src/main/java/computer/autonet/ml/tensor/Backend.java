@@ -1,5 +1,6 @@
 package computer.autonet.ml.tensor;
 
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import java.util.function.Function;
 
 /** Runs the passes of a model on one implementation of {@link Ops}. */

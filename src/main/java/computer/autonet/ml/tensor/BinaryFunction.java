@@ -8,7 +8,7 @@ public enum BinaryFunction {
     EQUAL,
     LESS;
 
-    float value(float a, float b) {
+    public float value(float a, float b) {
         return switch (this) {
             case MULTIPLY -> a * b;
             case DIVIDE -> a / b;
@@ -23,7 +23,7 @@ public enum BinaryFunction {
     }
 
     /** The derivative by {@code a} if {@code left}, otherwise by {@code b}. */
-    float slope(boolean left, float a, float b) {
+    public float slope(boolean left, float a, float b) {
         return switch (this) {
             case MULTIPLY -> left ? b : a;
             case DIVIDE -> left ? 1 / b : -a / b / b;

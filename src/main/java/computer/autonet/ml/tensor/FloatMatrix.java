@@ -1,5 +1,7 @@
 package computer.autonet.ml.tensor;
 
+import computer.autonet.ml.tensor.kernel.RightOperand;
+import computer.autonet.ml.tensor.kernel.Kernels;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -58,18 +60,18 @@ public final class FloatMatrix {
         return values;
     }
 
-    MatrixView view() {
+    public MatrixView view() {
         return new MatrixView(values, 0, rows, columns, columns, 1);
     }
 
-    synchronized RightOperand packed(Kernels kernels) {
+    public synchronized RightOperand packed(Kernels kernels) {
         if (packed == null || !packed.kernels().equals(kernels)) {
             packed = new Packed(kernels, kernels.reusedOperand(view()));
         }
         return packed.operand();
     }
 
-    synchronized RightOperand packedTranspose(Kernels kernels) {
+    public synchronized RightOperand packedTranspose(Kernels kernels) {
         if (packedTranspose == null || !packedTranspose.kernels().equals(kernels)) {
             packedTranspose = new Packed(kernels, kernels.reusedOperand(view().transpose()));
         }

@@ -6,26 +6,26 @@ package computer.autonet.ml.tensor;
  * <p>In a 16-bit format, {@code words[16 k + l]} has column {@code k} of row {@code l} in its low half, and that of row {@code 16 + l}
  * in its high half. In F32, {@code words[32 k + r]} has the bits of column {@code k} of row {@code r}.
  */
-record FrozenBlock(Format format, int[] words) {
-    static final int ROWS = 32;
-    static final int PAIRS = ROWS / 2;
-    static final int HIGH_HALF = 0xFFFF0000;
+public record FrozenBlock(Format format, int[] words) {
+    public static final int ROWS = 32;
+    public static final int PAIRS = ROWS / 2;
+    public static final int HIGH_HALF = 0xFFFF0000;
 
     /** Adding this to a shifted F16 exponent gives the binary32 exponent. */
-    static final int F16_REBIAS = (127 - 15) << 23;
+    public static final int F16_REBIAS = (127 - 15) << 23;
 
-    static final int F16_MAGNITUDE = 0x7FFF << 13;
-    static final float F16_MIN_NORMAL = 0x1p-14f;
+    public static final int F16_MAGNITUDE = 0x7FFF << 13;
+    public static final float F16_MIN_NORMAL = 0x1p-14f;
 
     private static final int F16_INFINITY = 0x7C00;
 
     /** The native kernels know a format by its position here. */
-    enum Format {
+    public enum Format {
         BF16,
         F16,
         F32;
 
-        @SuppressWarnings("EnumOrdinal") // the comparison at start would notice another order
+        @SuppressWarnings("EnumOrdinal") public // the comparison at start would notice another order
         int code() {
             return ordinal();
         }
@@ -103,11 +103,11 @@ record FrozenBlock(Format format, int[] words) {
         return word < 0 ? -magnitude : magnitude;
     }
 
-    int wordsPerColumn() {
+    public int wordsPerColumn() {
         return format == Format.F32 ? ROWS : PAIRS;
     }
 
-    float get(int row, int column) {
+    public float get(int row, int column) {
         if (format == Format.F32) {
             return Float.intBitsToFloat(words[column * ROWS + row]);
         }

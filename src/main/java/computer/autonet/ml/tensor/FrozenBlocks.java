@@ -1,5 +1,6 @@
 package computer.autonet.ml.tensor;
 
+import computer.autonet.ml.tensor.kernel.Gemm;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;

@@ -1,5 +1,12 @@
 package computer.autonet.ml.tensor;
 
+import computer.autonet.ml.tensor.quantized.WeightFormat;
+import computer.autonet.ml.tensor.kernel.RightOperand;
+import computer.autonet.ml.tensor.quantized.QuantizedProduct;
+import computer.autonet.ml.tensor.quantized.QuantizedMatrix;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.Kernels;
+import computer.autonet.ml.tensor.kernel.Gemm;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -31,7 +38,7 @@ public final class FrozenMatrix {
         this(rows, columns, blocks, null);
     }
 
-    FrozenMatrix(QuantizedMatrix quantized) {
+    public FrozenMatrix(QuantizedMatrix quantized) {
         this(quantized.rows(), quantized.columns(), new FrozenBlock[0], quantized);
     }
 
@@ -72,12 +79,12 @@ public final class FrozenMatrix {
     }
 
     /** The transpose as a right operand for many rows. */
-    RightOperand transposed(Kernels kernels) {
+    public RightOperand transposed(Kernels kernels) {
         return quantized == null ? kernels.forward(this) : new QuantizedProduct(kernels, quantized);
     }
 
     /** {@code y += x thisᵀ}, by the fastest method for the number of rows. */
-    void project(Kernels kernels, FloatMatrix x, FloatMatrix y, ParallelLoop loop) {
+    public void project(Kernels kernels, FloatMatrix x, FloatMatrix y, ParallelLoop loop) {
         if (quantized == null) {
             kernels.project(x, this, y, loop);
         } else {
@@ -92,17 +99,17 @@ public final class FrozenMatrix {
         return blocks;
     }
 
-    int blocks() {
+    public int blocks() {
         return floatBlocks().length;
     }
 
     /** The last block is padded with rows of zeros. */
-    FrozenBlock block(int index) {
+    public FrozenBlock block(int index) {
         return floatBlocks()[index];
     }
 
     /** Whether every block is in BF16. */
-    boolean isBf16() {
+    public boolean isBf16() {
         return bf16;
     }
 

@@ -1,5 +1,7 @@
 package computer.autonet.ml.tensor;
 
+import computer.autonet.ml.tensor.kernel.PageKernel;
+import computer.autonet.ml.tensor.kernel.Gemm;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -71,7 +73,7 @@ public final class KeyValueCache {
     }
 
     /** Makes room for more tokens, which the caller must then store in each layer. */
-    void extend(int tokens) {
+    public void extend(int tokens) {
         length += tokens;
         while (pages.size() < pagesFor(length)) {
             pages.add(new Page(new float[layers][keyOffset(heads)]));
@@ -79,7 +81,7 @@ public final class KeyValueCache {
     }
 
     /** Stores one token, whose heads begin at {@code from} in both arrays. */
-    void store(int layer, int position, float[] keys, float[] values, int from) {
+    public void store(int layer, int position, float[] keys, float[] values, int from) {
         float[] page = page(layer, position);
         for (int head = 0; head < heads; head++) {
             int source = from + head * headSize;
@@ -94,29 +96,29 @@ public final class KeyValueCache {
         }
     }
 
-    int heads() {
+    public int heads() {
         return heads;
     }
 
-    int headSize() {
+    public int headSize() {
         return headSize;
     }
 
     /** The head size in whole strips. */
-    int paddedHeadSize() {
+    public int paddedHeadSize() {
         return Gemm.ceilDiv(headSize, PageKernel.COLUMNS) * PageKernel.COLUMNS;
     }
 
-    float[] page(int layer, int position) {
+    public float[] page(int layer, int position) {
         return pages.get(position / PAGE_TOKENS).layers[layer];
     }
 
-    int keyOffset(int head) {
+    public int keyOffset(int head) {
         return head * (headSize + paddedHeadSize()) * PAGE_TOKENS;
     }
 
     /** Where a token's values are in its page, in the strip that begins at {@code column}. */
-    int valueOffset(int head, int position, int column) {
+    public int valueOffset(int head, int position, int column) {
         return keyOffset(head) + (headSize + column) * PAGE_TOKENS + position % PAGE_TOKENS * PageKernel.COLUMNS;
     }
 }

@@ -1,13 +1,13 @@
 package computer.autonet.ml.tensor;
 
 /** A strided window into an array: element (i, j) is at {@code offset + i * rowStride + j * columnStride}. */
-record MatrixView(float[] values, int offset, int rows, int columns, int rowStride, int columnStride) {
-    static MatrixView row(float[] values, int offset, int length) {
+public record MatrixView(float[] values, int offset, int rows, int columns, int rowStride, int columnStride) {
+    public static MatrixView row(float[] values, int offset, int length) {
         return new MatrixView(values, offset, 1, length, length, 1);
     }
 
     /** Throws unless the window has elements, and all are inside the array. */
-    void checkBounds() {
+    public void checkBounds() {
         long last = offset + (rows - 1L) * rowStride + (columns - 1L) * columnStride;
         if (rows < 1 || columns < 1 || (offset | rowStride | columnStride) < 0 || last >= values.length) {
             throw new IndexOutOfBoundsException("%d x %d values at %d with strides %d and %d in an array of %d"
@@ -16,30 +16,30 @@ record MatrixView(float[] values, int offset, int rows, int columns, int rowStri
     }
 
     /** As {@link #checkBounds}, and each row must be contiguous. */
-    void checkContiguousRows() {
+    public void checkContiguousRows() {
         checkBounds();
         if (columnStride != 1) {
             throw new IllegalArgumentException("the values of a row are " + columnStride + " apart");
         }
     }
 
-    int index(int row, int column) {
+    public int index(int row, int column) {
         return offset + row * rowStride + column * columnStride;
     }
 
-    MatrixView transpose() {
+    public MatrixView transpose() {
         int newRows = columns;
         int newRowStride = columnStride;
         return new MatrixView(
                 values, offset, newRows, /* columns= */ rows, newRowStride, /* columnStride= */ rowStride);
     }
 
-    MatrixView block(int row, int column, int height, int width) {
+    public MatrixView block(int row, int column, int height, int width) {
         return new MatrixView(values, index(row, column), height, width, rowStride, columnStride);
     }
 
     /** Copies the window to the start of {@code target}, whose rows are {@code stride} apart. */
-    void copyTo(float[] target, int stride) {
+    public void copyTo(float[] target, int stride) {
         if (columnStride == 1) {
             for (int i = 0; i < rows; i++) {
                 System.arraycopy(values, offset + i * rowStride, target, i * stride, columns);

@@ -17,7 +17,7 @@ public record RotaryAngles(FloatMatrix cosines, FloatMatrix sines) {
     }
 
     /** Rotates in place; a direction of -1 gives the inverse, which is also the gradient. */
-    void rotate(FloatMatrix matrix, float direction) {
+    public void rotate(FloatMatrix matrix, float direction) {
         int half = sines.columns();
         for (int head = 0; head < matrix.values().length; head += 2 * half) {
             rotateHead(matrix.values(), head, head / matrix.columns() * half, half, direction);

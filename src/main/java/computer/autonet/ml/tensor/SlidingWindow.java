@@ -13,7 +13,7 @@ public record SlidingWindow(Axis vertical, Axis horizontal, int channels) {
     }
 
     /** A tap of an output pixel, and the index of the first channel that it reads. */
-    interface TapVisitor {
+    public interface TapVisitor {
         void visit(int pixel, int tap, int source);
     }
 
@@ -22,12 +22,12 @@ public record SlidingWindow(Axis vertical, Axis horizontal, int channels) {
     }
 
     /** Output pixels for a batch of images with that many values. */
-    int pixels(int values) {
+    public int pixels(int values) {
         return values / (vertical.input * horizontal.input * channels) * vertical.output * horizontal.output;
     }
 
     /** Visits the taps outside the padding, for a range of the batch's output pixels. */
-    void forEachTap(int from, int to, TapVisitor visitor) {
+    public void forEachTap(int from, int to, TapVisitor visitor) {
         for (int pixel = from; pixel < to; pixel++) {
             int line = pixel / horizontal.output;
             int firstLine = line / vertical.output * vertical.input;

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 /** An n-dimensional window into a flat array. It expresses transposition, slicing and, with a stride of 0, broadcasting. */
 public record StridedView(int offset, int[] shape, int[] strides) {
     /** Consecutive elements of the view, from {@code position} on, that lie {@code stride} apart from {@code source} on. */
-    interface RunVisitor {
+    public interface RunVisitor {
         void visit(int source, int stride, int position, int length);
     }
 
@@ -76,7 +76,7 @@ public record StridedView(int offset, int[] shape, int[] strides) {
     }
 
     /** Visits all elements in order, in runs that are as long as possible. */
-    void forEachRun(RunVisitor visitor) {
+    public void forEachRun(RunVisitor visitor) {
         int outer = shape.length;
         int length = 1;
         int stride = 1;

@@ -1,5 +1,6 @@
 package computer.autonet.ml.tensor;
 
+import computer.autonet.ml.tensor.kernel.ScalarKernels;
 /** Elementwise functions of one operand, and their derivatives (KERNEL-02). */
 public enum UnaryFunction {
     ABS,
@@ -14,7 +15,7 @@ public enum UnaryFunction {
     FLOOR,
     TRUNCATE;
 
-    float value(float x) {
+    public float value(float x) {
         return switch (this) {
             case ABS -> Math.abs(x);
             case SQRT -> (float) Math.sqrt(x);
@@ -31,7 +32,7 @@ public enum UnaryFunction {
     }
 
     /** The derivative at {@code x}, where the value is {@code y}. */
-    float slope(float x, float y) {
+    public float slope(float x, float y) {
         return switch (this) {
             case ABS -> Math.signum(x);
             case SQRT -> 0.5f / y;

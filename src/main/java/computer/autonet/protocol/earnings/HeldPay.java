@@ -6,12 +6,12 @@ import computer.autonet.base.Identity;
 import computer.autonet.protocol.market.MarketRequest;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTerms;
-import computer.autonet.protocol.project.CheckStep;
+import computer.autonet.protocol.project.check.CheckStep;
 import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.PendingRound;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.UpdateCheck;
+import computer.autonet.protocol.project.check.UpdateCheck;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,7 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.policy.SettlementPolicy;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -27,12 +29,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The end of an attempt: frees, charges and pays its members. */
-final class AttemptFinisher {
+public final class AttemptFinisher {
     private final ProjectTransition progress;
     private final Context context;
     private final StakePenalties penalties;
 
-    AttemptFinisher(ProjectTransition progress) {
+    public AttemptFinisher(ProjectTransition progress) {
         this.progress = progress;
         this.context = progress.context();
         this.penalties = new StakePenalties(progress);
@@ -159,11 +161,11 @@ final class AttemptFinisher {
         return inARow >= progress.state().terms().attempts();
     }
 
-    void pay(List<Earning> earnings) {
+    public void pay(List<Earning> earnings) {
         pay(progress.state().escrow().lock(), earnings);
     }
 
-    void pay(long lock, List<Earning> earnings) {
+    public void pay(long lock, List<Earning> earnings) {
         List<Payment> payments = earnings.stream()
                 .map(e -> new Payment(e.member().identity().address(), e.amount()))
                 .toList();
@@ -172,7 +174,7 @@ final class AttemptFinisher {
                 new AccountCommand.Pay(lock, progress.state().escrow().fee().withhold(payments, context.genesis())));
     }
 
-    static Amount total(List<Earning> earnings) {
+    public static Amount total(List<Earning> earnings) {
         return earnings.stream().map(Earning::amount).reduce(Amount.ZERO, Amount::plus);
     }
 
@@ -199,7 +201,7 @@ final class AttemptFinisher {
     }
 
     /** Ends an attempt that is past its proposals, without charges. */
-    void abandon(VoidReason reason) {
+    public void abandon(VoidReason reason) {
         Stage stage = progress.state().stage();
         if (stage instanceof Stage.Running running) {
             if (running.invitation().isPresent() || running.vacancy().isPresent()) {
@@ -266,7 +268,7 @@ final class AttemptFinisher {
     }
 
     /** What was not paid is free in the escrow again. */
-    void releaseReward() {
+    public void releaseReward() {
         RoundPolicies.pay(progress.state().terms())
                 .release(progress, progress.state().escrow().lock());
     }

@@ -1,5 +1,8 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.policy.RoundPolicies;
+import computer.autonet.protocol.project.policy.DataPolicy;
+import computer.autonet.protocol.project.check.CheckDraws;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
@@ -32,9 +35,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Who takes part in an attempt: solvers and committees are drawn by stake, and asked in the drawn order. */
-final class Draws {
+public final class Draws {
     /** PROJ-07: how many are asked at most for the places of one draw; eight times as many places as the law can give. */
-    static final int MAX_CANDIDATES = 512;
+    public static final int MAX_CANDIDATES = 512;
 
     private final ProjectTransition progress;
     private final Context context;

@@ -54,7 +54,7 @@ public record Invitation(
                 && accepted.stream().noneMatch(seat -> seat.coordinator().equals(candidate));
     }
 
-    List<Identity> members() {
+    public List<Identity> members() {
         return accepted.stream().map(Seat::coordinator).sorted().toList();
     }
 }

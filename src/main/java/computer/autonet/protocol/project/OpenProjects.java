@@ -1,5 +1,7 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.policy.RoundPolicies;
+import computer.autonet.protocol.project.policy.PayPolicy;
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.law.Law;
 import java.util.Optional;

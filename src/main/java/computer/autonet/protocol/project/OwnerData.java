@@ -99,12 +99,12 @@ public record OwnerData(
     }
 
     /** OWNED-03: rounds take the shards in rotation, so all are trained on equally often. Slots count from 0. */
-    BlobId shard(int round, int slots, int slot) {
+    public BlobId shard(int round, int slots, int slot) {
         return shards.get(((round - 1) * slots + slot) % shards.size());
     }
 
     /** OWNED-03, OWNED-04. */
-    DataAssignment assignment(ProjectState.Founded state, Proposal proposal, Hash beacon, long nowMillis) {
+    public DataAssignment assignment(ProjectState.Founded state, Proposal proposal, Hash beacon, long nowMillis) {
         Optional<Lineup> lineup = Lineup.current(state);
         return new DataAssignment(
                 roundSeed(
@@ -139,7 +139,7 @@ public record OwnerData(
     }
 
     /** The recipe of one round. */
-    Recipe recipe(Recipe first, int round, int rounds) {
+    public Recipe recipe(Recipe first, int round, int rounds) {
         long decayed = (long) first.learningRateMicros() * (rounds - round + 1) / rounds;
         return decay ? first.withLearningRate((int) Math.max(1, decayed)) : first;
     }
@@ -154,7 +154,7 @@ public record OwnerData(
                 : notNamed(who.identity());
     }
 
-    static Refusal notNamed(Identity who) {
+    public static Refusal notNamed(Identity who) {
         return new Refusal(
                 Code.NOT_AUTHORISED,
                 "the project's data is encrypted to named members, and " + who.brief() + " is not one of them",

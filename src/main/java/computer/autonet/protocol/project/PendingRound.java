@@ -1,5 +1,6 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.check.RoundChecks;
 import computer.autonet.base.ProcessId;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +46,7 @@ public record PendingRound(
         return new PendingRound(round, task, lock, publishedMillis, closes, challenges, earnings, liability, checks);
     }
 
-    PendingRound withoutPayOf(List<MemberKey> members) {
+    public PendingRound withoutPayOf(List<MemberKey> members) {
         return new PendingRound(
                 round,
                 task,
@@ -74,7 +75,7 @@ public record PendingRound(
     }
 
     /** The checks of a round that is known to have them. */
-    RoundChecks checked() {
+    public RoundChecks checked() {
         return checks.orElseThrow();
     }
 

@@ -1,5 +1,11 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.check.UpdateCheck;
+import computer.autonet.protocol.project.policy.RoundPolicies;
+import computer.autonet.protocol.project.check.Rollback;
+import computer.autonet.protocol.project.check.CheckerRecord;
+import computer.autonet.protocol.project.bounty.BountyRound;
+import computer.autonet.protocol.project.bounty.BountyLedger;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;

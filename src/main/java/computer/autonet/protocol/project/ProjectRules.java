@@ -1,5 +1,8 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.policy.RoundPolicies;
+import computer.autonet.protocol.project.check.CheckHandler;
+import computer.autonet.protocol.project.check.CheckDraws;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -33,7 +36,7 @@ import java.util.OptionalLong;
 /** Decides for projects: who takes part, whose turn it is, who is drawn, and who is paid. */
 public final class ProjectRules implements Rules<ProjectState, ProjectCommand, ProjectEvent> {
     /** PROJ-19: how long a project waits before it asks its escrow again for money that is on its way. */
-    static final long ASK_AGAIN_MILLIS = 1_000;
+    public static final long ASK_AGAIN_MILLIS = 1_000;
 
     @Override
     public Kind kind() {

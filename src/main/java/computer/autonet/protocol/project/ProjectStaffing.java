@@ -1,5 +1,7 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.policy.RoundPolicies;
+import computer.autonet.protocol.project.bounty.BountyStatus;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.law.Law;
@@ -72,7 +74,7 @@ public record ProjectStaffing(ProjectState.Founded state) {
     }
 
     /** JOIN-07: whether PROJ-05 fails once the members that cannot be drawn are left out. */
-    boolean lacksDrawableMembers(Law law) {
+    public boolean lacksDrawableMembers(Law law) {
         return RulesFeature.DRAWABLE_MEMBERS.isEnacted(law)
                 && (lacks(Role.SOLVER, law)
                         || lacks(Role.COORDINATOR, law)

@@ -1,5 +1,9 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.policy.RoundPolicies;
+import computer.autonet.protocol.project.check.RoundChecks;
+import computer.autonet.protocol.project.check.CheckJob;
+import computer.autonet.protocol.project.bounty.BountyLedger;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -312,7 +316,7 @@ public sealed interface ProjectState {
         }
 
         /** CHECK-07: the current round's position in the schedule of shards, seeds and learning rates. */
-        int scheduledRound() {
+        public int scheduledRound() {
             return round - RoundPolicies.settlement(terms).repeatedRounds(this);
         }
 
@@ -342,13 +346,13 @@ public sealed interface ProjectState {
                     .toList();
         }
 
-        List<PendingRound> checkedRounds() {
+        public List<PendingRound> checkedRounds() {
             return nonFinal().pending().stream()
                     .filter(held -> held.checks().isPresent())
                     .toList();
         }
 
-        BountyLedger ledgerOrInitial() {
+        public BountyLedger ledgerOrInitial() {
             return bountyLedger.orElse(BountyLedger.INITIAL);
         }
 
@@ -356,7 +360,7 @@ public sealed interface ProjectState {
             return copy(next -> next.bountyLedger = Optional.of(change.apply(ledgerOrInitial())));
         }
 
-        ScalingState scalingOrInitial() {
+        public ScalingState scalingOrInitial() {
             return scaling.orElse(ScalingState.INITIAL);
         }
 
@@ -446,7 +450,7 @@ public sealed interface ProjectState {
         }
 
         /** PROJ-24: what these gave when they joined; nothing where data is private. */
-        SortedMap<Identity, Hash> pledges(Role role, List<Identity> members) {
+        public SortedMap<Identity, Hash> pledges(Role role, List<Identity> members) {
             var pledges = new TreeMap<Identity, Hash>();
             for (Identity who : members) {
                 Tables.at(roster, new MemberKey(role, who)).pledge().ifPresent(pledge -> pledges.put(who, pledge));

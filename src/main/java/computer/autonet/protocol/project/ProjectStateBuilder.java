@@ -1,5 +1,6 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.bounty.BountyLedger;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;

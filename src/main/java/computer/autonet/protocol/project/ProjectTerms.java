@@ -1,5 +1,6 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.check.CheckBond;
 import static computer.autonet.protocol.project.ProjectTerms.no;
 
 import computer.autonet.base.Amount;

@@ -1,5 +1,7 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.policy.RoundPolicies;
+import computer.autonet.protocol.project.check.CheckDraws;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
@@ -27,8 +29,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Builds one state transition of a project, with its events and outbox, and decides which attempt follows. */
-final class ProjectTransition {
-    static final Draw DRAW = new SeededDraw();
+public final class ProjectTransition {
+    public static final Draw DRAW = new SeededDraw();
 
     /** PROJ-30: more than attempts at a round ever need; the state is sent whole. */
     private static final int MOST_TURNS = 32;
@@ -43,20 +45,20 @@ final class ProjectTransition {
         this.acts = Acts.in(context);
     }
 
-    Context context() {
+    public Context context() {
         return context;
     }
 
-    ProjectState.Founded state() {
+    public ProjectState.Founded state() {
         return state;
     }
 
-    void record(ProjectEvent event) {
+    public void record(ProjectEvent event) {
         acts.event(event);
         state = (ProjectState.Founded) event.evolve(state);
     }
 
-    void send(ProcessId receiver, Command command) {
+    public void send(ProcessId receiver, Command command) {
         acts.send(receiver, command);
     }
 
@@ -69,17 +71,17 @@ final class ProjectTransition {
         return acts.nextChild(kind);
     }
 
-    Decision.Accepted<ProjectEvent> accepted() {
+    public Decision.Accepted<ProjectEvent> accepted() {
         RoundPolicies.settlement(state.terms()).advance(this);
         return (Decision.Accepted<ProjectEvent>) acts.accept();
     }
 
-    ProcessId escrow() {
+    public ProcessId escrow() {
         return context.accountOf(context.self().hash());
     }
 
     /** PROJ-05: opens the next attempt if enough participants are there, else waits for them. */
-    void openAttempt() {
+    public void openAttempt() {
         openAttempt(false);
     }
 
@@ -110,7 +112,7 @@ final class ProjectTransition {
         RoundPolicies.data(state.terms()).openAttempt(this, round, attempt, drawn);
     }
 
-    void awaitMembers() {
+    public void awaitMembers() {
         if (!(state.stage() instanceof Stage.Gathering)) {
             record(new ProjectEvent.Gathering());
         }
@@ -149,7 +151,7 @@ final class ProjectTransition {
         }
     }
 
-    void closeProposals(Stage.Proposing proposing) {
+    public void closeProposals(Stage.Proposing proposing) {
         Hash reference = Commitments.reference(context.self(), state.round(), state.attempt());
         record(new ProjectEvent.ProposalsClosed(
                 RoundPolicies.data(state.terms()).proposal(state, reference, proposing)));
@@ -171,19 +173,19 @@ final class ProjectTransition {
     }
 
     /** PROJ-12: silence in its turn has its price, and its owner has to say that it is back. */
-    void absent(MemberKey member, Law law) {
+    public void absent(MemberKey member, Law law) {
         new StakePenalties(this).chargeSilence(law, List.of(member), List.of());
         markAway(member);
     }
 
-    void markAway(MemberKey member) {
+    public void markAway(MemberKey member) {
         if (!Tables.at(state.roster(), member).away()) {
             record(new ProjectEvent.Attending(member, false));
         }
     }
 
     /** PROJ-25: from now on; the wait for a beacon does not count. */
-    void bound() {
+    public void bound() {
         record(new ProjectEvent.Bounded(
                 context.timestampMillis() + 2 * state.terms().phases().attemptMillis(context.law())));
     }
@@ -214,7 +216,7 @@ final class ProjectTransition {
     }
 
     /** PROJ-07, PROJ-08: a draw's seed must not be known before it is asked for. */
-    void askBeacon(Hash reference) {
+    public void askBeacon(Hash reference) {
         new CheckDraws(this).share(reference);
         send(
                 ProcessId.committee(context.genesis().networkId()),
@@ -282,7 +284,7 @@ final class ProjectTransition {
     }
 
     /** PROJ-15: leaving members are released, because no attempt is in progress. */
-    void pause(String why) {
+    public void pause(String why) {
         if (state.isClosing()) {
             // PROJ-34: there is nothing to resume, so the settlement policy ends the project.
             openAttempt();
@@ -307,14 +309,14 @@ final class ProjectTransition {
     }
 
     /** PROJ-18: nothing follows; what the escrow still has returns to the owner. */
-    void complete() {
+    public void complete() {
         record(new ProjectEvent.Completed());
         releaseLeaving();
         sweep();
     }
 
     /** CHAL-02: does what waited for a pending round. A running attempt does that when it ends. */
-    void afterSettlement() {
+    public void afterSettlement() {
         if (state.stage() instanceof Stage.Gathering) {
             openAttempt();
         } else if (state.stage() instanceof Stage.Paused) {

@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Chooses the proposers of hidden tasks for the attempt that is about to open (PROPOSE-02). */
-record ProposerSelection(ProjectState.Founded state, Law law) {
+public record ProposerSelection(ProjectState.Founded state, Law law) {
     /** In the order that was drawn at the last publication, and then by seniority. */
-    List<Identity> choose(int places) {
+    public List<Identity> choose(int places) {
         Set<Identity> eligible = state.eligible(Role.PROPOSER, law).places().keySet();
         Stream<Identity> bySeniority = eligible.stream()
                 .sorted(Comparator.comparingLong(who -> Tables.at(state.roster(), new MemberKey(Role.PROPOSER, who))

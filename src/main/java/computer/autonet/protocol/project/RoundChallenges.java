@@ -1,5 +1,6 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
@@ -26,7 +27,7 @@ public final class RoundChallenges {
     private final ProjectTransition progress;
     private final Context context;
 
-    RoundChallenges(ProjectTransition progress) {
+    public RoundChallenges(ProjectTransition progress) {
         this.progress = progress;
         this.context = progress.context();
     }
@@ -72,7 +73,7 @@ public final class RoundChallenges {
     }
 
     /** CHAL-02. */
-    void hold(Stage.Averaging averaging, ProjectCommand.Published published, List<Earning> earnings) {
+    public void hold(Stage.Averaging averaging, ProjectCommand.Published published, List<Earning> earnings) {
         TaskResult result = averaging.result();
         var liability = new RoundLiability(
                 published.reference(),

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.challenge.ChallengeOutcome;

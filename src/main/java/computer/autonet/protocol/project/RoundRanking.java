@@ -1,5 +1,6 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.bounty.BountyStatus;
 import computer.autonet.protocol.task.BestRound;
 import java.util.Comparator;
 import java.util.List;

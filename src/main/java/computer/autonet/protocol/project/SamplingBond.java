@@ -1,5 +1,6 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
@@ -25,7 +26,7 @@ public record SamplingBond(ProjectTerms terms, Law law) {
     }
 
     /** The stake that still covers the bond when it has shrunk as far as PROJ-04 allows. */
-    Amount stake() {
+    public Amount stake() {
         return amount().share(Law.WHOLE, law.get(Parameter.STAKE_LEFT));
     }
 

@@ -1,5 +1,7 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.project.check.Rollback;
+import computer.autonet.protocol.project.check.CheckerRecord;
 import computer.autonet.base.Hash;
 import computer.autonet.protocol.task.RoundReport;
 import java.util.ArrayList;
@@ -104,7 +106,7 @@ public record ScalingState(
         return askMillis == 0 ? this : withoutBeacon(askMillis + byMillis);
     }
 
-    CheckerRecord recordOf(MemberKey member) {
+    public CheckerRecord recordOf(MemberKey member) {
         return checkers.stream()
                 .filter(record -> record.member().equals(member))
                 .findFirst()

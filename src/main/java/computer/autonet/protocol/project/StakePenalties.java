@@ -18,11 +18,11 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** Takes slashes and charges from members' stakes. */
-final class StakePenalties {
+public final class StakePenalties {
     private final ProjectTransition progress;
     private final Context context;
 
-    StakePenalties(ProjectTransition progress) {
+    public StakePenalties(ProjectTransition progress) {
         this.progress = progress;
         this.context = progress.context();
     }
@@ -56,7 +56,7 @@ final class StakePenalties {
     }
 
     /** CHECK-10: takes a fine, which pays the awards in order as far as it reaches. The treasury gets the rest. */
-    void fine(MemberKey key, Amount amount, List<Earning> awards) {
+    public void fine(MemberKey key, Amount amount, List<Earning> awards) {
         if (amount.isZero()) {
             return;
         }
@@ -75,7 +75,7 @@ final class StakePenalties {
     }
 
     /** CHECK-10: pays earnings from a forger's stake, and returns what the stake does not cover. */
-    List<Earning> payFromStake(MemberKey forger, List<Earning> earnings) {
+    public List<Earning> payFromStake(MemberKey forger, List<Earning> earnings) {
         Amount left = Tables.at(progress.state().roster(), forger).stake().min(AttemptFinisher.total(earnings));
         Amount taken = left;
         List<Earning> paid = new ArrayList<>();
@@ -102,7 +102,7 @@ final class StakePenalties {
     }
 
     /** PROJ-23, STAKE-04: what a truth unlike the others' costs does not depend on the stake. */
-    void slash(Law law, List<MemberKey> wrong, Optional<Identity> appellant) {
+    public void slash(Law law, List<MemberKey> wrong, Optional<Identity> appellant) {
         Amount bond = progress.state().terms().truthBond(law);
         Amount samplingBond = new SamplingBond(progress.state().terms(), law).amount();
         for (MemberKey member : wrong) {

@@ -10,14 +10,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The trainings and replays that members owe a project, by which one draw ranks its candidates (CHECK-03). */
-final class Workload {
+public final class Workload {
     private final ProjectState.Founded state;
     private final Map<MemberKey, Integer> checks = new TreeMap<>();
     private final Map<MemberKey, Integer> owed = new TreeMap<>();
     private final Map<MemberKey, Integer> drawn = new TreeMap<>();
     private final Set<MemberKey> onlyChecking = new TreeSet<>();
 
-    Workload(ProjectState.Founded state) {
+    public Workload(ProjectState.Founded state) {
         this.state = state;
         state.checkedRounds().stream()
                 .flatMap(round -> round.checked().updates().stream())
@@ -31,30 +31,30 @@ final class Workload {
         }
     }
 
-    int of(MemberKey member) {
+    public int of(MemberKey member) {
         return owed.getOrDefault(member, 0) + drawn.getOrDefault(member, 0);
     }
 
-    int checksOf(Identity solver) {
+    public int checksOf(Identity solver) {
         return checks.getOrDefault(new MemberKey(Role.SOLVER, solver), 0);
     }
 
-    void add(MemberKey member) {
+    public void add(MemberKey member) {
         drawn.merge(member, 1, Integer::sum);
     }
 
     /** Counts only the checks of this draw. */
-    Comparator<MemberKey> leastDrawnFirst() {
+    public Comparator<MemberKey> leastDrawnFirst() {
         return Comparator.comparingInt(member -> drawn.getOrDefault(member, 0));
     }
 
     /** A solver that missed the draw for training counts as training. Otherwise absence would guarantee it a check. */
-    Comparator<MemberKey> leastFirst() {
+    public Comparator<MemberKey> leastFirst() {
         return Comparator.comparingInt(member -> of(member) + (missedDraw(member) ? 1 : 0));
     }
 
     /** Breaks ties in favour of members that are already checking, since they can work through the gap between two rounds. */
-    Comparator<MemberKey> soonestFirst() {
+    public Comparator<MemberKey> soonestFirst() {
         return leastFirst().thenComparing(member -> !onlyChecking.contains(member));
     }
 

@@ -3,7 +3,7 @@ package computer.autonet.protocol.task;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.PhaseTimes;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import java.util.ArrayList;
 import java.util.Collection;

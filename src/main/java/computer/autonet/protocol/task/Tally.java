@@ -7,7 +7,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.project.MemberKey;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.scoring.Agreement;
 import computer.autonet.protocol.scoring.OpenedVote;

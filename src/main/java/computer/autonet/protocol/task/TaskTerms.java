@@ -10,7 +10,7 @@ import computer.autonet.protocol.learning.AggregationRule;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.Recipe;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

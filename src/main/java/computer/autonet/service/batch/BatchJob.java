@@ -14,7 +14,7 @@ import computer.autonet.engine.batch.RowPlan;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.support.Interruptibly;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Objects;

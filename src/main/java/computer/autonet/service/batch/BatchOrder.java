@@ -3,7 +3,7 @@ package computer.autonet.service.batch;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.engine.batch.BatchPolicy;
-import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.terminal.CliException;

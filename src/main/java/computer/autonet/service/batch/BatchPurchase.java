@@ -6,7 +6,7 @@ import computer.autonet.engine.batch.BatchResults;
 import computer.autonet.engine.batch.RowIdentity;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.port.file.IoFailure;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import computer.autonet.ml.data.dataset.TextInputs;
 import computer.autonet.ml.data.text.InputTokenizer;
 import computer.autonet.port.market.TokenRows;
 import computer.autonet.port.training.DataFileException;
-import computer.autonet.service.serve.Predictor;
+import computer.autonet.service.predict.Predictor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

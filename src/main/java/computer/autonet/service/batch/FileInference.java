@@ -14,7 +14,7 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.support.Notice;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;

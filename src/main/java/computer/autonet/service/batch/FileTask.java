@@ -3,7 +3,7 @@ package computer.autonet.service.batch;
 import computer.autonet.engine.batch.PieceFormat;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Consumer;

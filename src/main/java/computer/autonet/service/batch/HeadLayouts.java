@@ -9,7 +9,7 @@ import computer.autonet.port.market.TokenRows;
 import computer.autonet.port.training.TagSets;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.service.output.ResultColumn;
-import computer.autonet.service.serve.PredictionTable;
+import computer.autonet.service.predict.PredictionTable;
 import computer.autonet.support.UserError;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -7,7 +7,7 @@ import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.Cancellation;
-import computer.autonet.service.serve.Predictor;
+import computer.autonet.service.predict.Predictor;
 import computer.autonet.support.JsonMappers;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -11,7 +11,7 @@ import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.process.Code;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.util.List;
 import java.util.Optional;

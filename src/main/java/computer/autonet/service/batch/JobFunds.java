@@ -7,7 +7,7 @@ import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -28,7 +28,7 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.service.serve.RemoteModel;
+import computer.autonet.service.predict.RemoteModel;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
 import java.util.Optional;

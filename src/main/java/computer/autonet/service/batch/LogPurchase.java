@@ -19,7 +19,7 @@ import computer.autonet.port.market.ProgramLogs;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.program.ProgramState;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

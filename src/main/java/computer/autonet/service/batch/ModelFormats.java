@@ -16,7 +16,7 @@ import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.market.MarketRules;
-import computer.autonet.service.serve.SampleJson;
+import computer.autonet.service.predict.SampleJson;
 import computer.autonet.support.UserError;
 import computer.autonet.v1.Sample;
 import java.util.List;

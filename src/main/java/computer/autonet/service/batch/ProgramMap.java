@@ -29,7 +29,7 @@ import computer.autonet.support.ProgressMeter;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.OutputFile;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -5,7 +5,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.engine.batch.BatchJournal;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Unit;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

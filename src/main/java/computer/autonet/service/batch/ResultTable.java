@@ -11,7 +11,7 @@ import computer.autonet.service.output.ResultRow;
 import computer.autonet.service.output.ResultSchema;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

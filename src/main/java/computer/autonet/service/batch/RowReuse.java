@@ -3,7 +3,7 @@ package computer.autonet.service.batch;
 import computer.autonet.engine.batch.AnswerCache;
 import computer.autonet.engine.batch.RowPlan;
 import computer.autonet.engine.batch.RowSpool;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.Optional;
 import java.util.StringJoiner;
 

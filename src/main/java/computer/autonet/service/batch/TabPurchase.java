@@ -24,7 +24,7 @@ import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.security.SecureRandom;
 import java.util.Optional;

@@ -15,7 +15,7 @@ import computer.autonet.port.market.TokenRows;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.service.serve.RerankRequest;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;

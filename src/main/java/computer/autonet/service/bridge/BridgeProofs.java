@@ -15,7 +15,7 @@ import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.bridge.ExitBalance;
 import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package computer.autonet.service.cloud;
 
 import computer.autonet.base.Hash;
-import computer.autonet.engine.governance.CertifiedPast;
+import computer.autonet.engine.governance.checkpoint.CertifiedPast;
 import java.util.function.Consumer;
 
 /**

@@ -7,7 +7,7 @@ import computer.autonet.gateway.http.LocalEdge;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.support.ProgramDefaults;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

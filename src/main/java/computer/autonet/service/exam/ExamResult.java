@@ -1,6 +1,6 @@
 package computer.autonet.service.exam;
 
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Predicate;

@@ -3,7 +3,7 @@ package computer.autonet.service.judge;
 import computer.autonet.adapter.llm.LocalJudge;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
-import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.trial.ReplayableModel;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.encoder.EncoderBase;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.time.Instant;
 import org.slf4j.event.KeyValuePair;
 

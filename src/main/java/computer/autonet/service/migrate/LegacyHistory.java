@@ -9,7 +9,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.v1.ExportManifest;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -3,7 +3,7 @@ package computer.autonet.service.migrate;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.terminal.Program;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

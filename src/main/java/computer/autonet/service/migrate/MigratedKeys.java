@@ -10,7 +10,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.terminal.Password;
 import computer.autonet.terminal.Program;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.TextFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;

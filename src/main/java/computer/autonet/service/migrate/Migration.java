@@ -10,7 +10,7 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.service.settings.LocalPaths;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.Program;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.TextFile;
 import computer.autonet.v1.ExportManifest;
 import java.io.IOException;

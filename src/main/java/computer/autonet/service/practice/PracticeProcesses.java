@@ -4,7 +4,7 @@ import computer.autonet.adapter.cassandra.CassandraServer;
 import computer.autonet.service.work.Console;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Program;
 import java.io.IOException;
 import java.nio.file.Path;

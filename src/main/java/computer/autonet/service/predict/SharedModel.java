@@ -13,7 +13,6 @@ import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingColumns;
-import computer.autonet.service.serve.Predictor;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

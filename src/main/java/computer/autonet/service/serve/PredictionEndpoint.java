@@ -1,5 +1,6 @@
 package computer.autonet.service.serve;
 
+import computer.autonet.service.predict.Predictor;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;

@@ -1,6 +1,7 @@
 package computer.autonet.service.serve;
 
-import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.service.predict.Predictor;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelFiles;

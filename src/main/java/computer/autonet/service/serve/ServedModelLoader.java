@@ -1,8 +1,10 @@
 package computer.autonet.service.serve;
 
-import computer.autonet.ml.data.folder.ModelFolder;
-import computer.autonet.ml.data.hub.ModelHub;
-import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.service.predict.RemoteModel;
+import computer.autonet.service.predict.Predictor;
+import computer.autonet.ml.folder.ModelFolder;
+import computer.autonet.ml.hub.ModelHub;
+import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.inference.EmbeddingDefaults;
 import computer.autonet.ml.inference.EmbeddingNotes;
 import computer.autonet.ml.inference.EncoderUse;

@@ -1,9 +1,9 @@
 package computer.autonet.service.train;
 
-import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.ml.data.hub.ModelHub;
-import computer.autonet.ml.data.hub.PretrainedBackbone;
-import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.hub.ModelHub;
+import computer.autonet.ml.hub.PretrainedBackbone;
+import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.ml.selection.AutoModel;
 import computer.autonet.ml.selection.LocalModelName;
@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Tells the values of {@code --model} apart: a keyword, a name on the Hub, or a path, which no record may hold (PROV-05). */
-final class BaseModelName {
+public final class BaseModelName {
     private static final String PACKAGE_URL = "pkg:huggingface/";
 
     private BaseModelName() {}
 
     /** Whether the text can be a keyword or a name on the Hub. */
-    static boolean isName(String text) {
+    public static boolean isName(String text) {
         return ModelHub.isName(text) && !text.toLowerCase(Locale.ROOT).endsWith(".onnx");
     }
 
@@ -34,7 +34,7 @@ final class BaseModelName {
     }
 
     /** Whether {@code train} would read the value as a path in the working directory. */
-    static boolean isLocal(TrainSettings settings) {
+    public static boolean isLocal(TrainSettings settings) {
         return settings.find(TrainOption.MODEL)
                 .filter(name -> isKeyword(name, settings)
                         ? LocalModelName.isShadowed(name, Path.of("."))
@@ -52,7 +52,7 @@ final class BaseModelName {
     }
 
     /** The package URL of a new model's pretrained base; empty if that came from a local file or folder. */
-    static Optional<String> uri(TrainSettings settings, SavedModel initial) {
+    public static Optional<String> uri(TrainSettings settings, SavedModel initial) {
         return settings.find(TrainOption.MODEL)
                 .filter(name -> !isKeyword(name, settings))
                 .or(() -> chosenFor(initial))

@@ -1,5 +1,11 @@
 package computer.autonet.service.train;
 
+import computer.autonet.service.train.plan.TrainingOrder;
+import computer.autonet.service.train.plan.TrainingOffer;
+import computer.autonet.service.train.plan.TrainingJob;
+import computer.autonet.service.train.plan.ReferenceMachine;
+import computer.autonet.service.train.plan.JobPlanner;
+import computer.autonet.service.train.run.EmbeddedNetwork;
 import computer.autonet.base.Amount;
 import computer.autonet.client.Subscription;
 import computer.autonet.engine.work.training.WorkListener;

@@ -8,13 +8,13 @@ import computer.autonet.ml.evaluation.RegressionMetrics;
 import computer.autonet.ml.evaluation.TagMetrics;
 import computer.autonet.ml.evaluation.ThresholdCost;
 import computer.autonet.ml.report.ModelEvaluation;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.Optional;
 
 /** An evaluation in the output of {@code train --json}. Undefined values are left out. */
-record EvaluationJson(ModelEvaluation evaluation) {
+public record EvaluationJson(ModelEvaluation evaluation) {
     /** Adds to {@code metrics}, which holds only numbers. */
-    void addMetrics(Report metrics, String score) {
+    public void addMetrics(Report metrics, String score) {
         add(metrics, "", score, evaluation.measured().unweighted());
         evaluation
                 .measured()
@@ -44,7 +44,7 @@ record EvaluationJson(ModelEvaluation evaluation) {
     }
 
     /** The part of {@link #details} that a record binds. */
-    Report figures() {
+    public Report figures() {
         HeldOutMetrics.Measured measured = evaluation.measured();
         Report figures = new Report()
                 .with("examples", measured.unweighted().count())

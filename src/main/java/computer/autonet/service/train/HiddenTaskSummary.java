@@ -5,7 +5,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.task.HiddenTaskReport;
 import computer.autonet.protocol.task.RoundReport;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** What {@code train} shows of a round's hidden tasks. They are chosen to be hard, so their reward is kept apart from the metric. */
-record HiddenTaskSummary(HiddenTaskReport report) {
+public record HiddenTaskSummary(HiddenTaskReport report) {
     private static final int SHOWN_LEVELS = 3;
 
-    static Optional<HiddenTaskSummary> of(RoundSummary round) {
+    public static Optional<HiddenTaskSummary> of(RoundSummary round) {
         return round.report().flatMap(RoundReport::hiddenTasks).map(HiddenTaskSummary::new);
     }
 
@@ -30,7 +30,7 @@ record HiddenTaskSummary(HiddenTaskReport report) {
     }
 
     /** The reward, the proposers' scores, and the levels with the most weight in the next round. */
-    String describe() {
+    public String describe() {
         List<Integer> weights = report.levelWeights();
         String levels = IntStream.range(0, weights.size())
                 .filter(index -> weights.get(index) > 0)

@@ -20,22 +20,22 @@ public enum InputRole {
         this.description = description;
     }
 
-    String description() {
+    public String description() {
         return description;
     }
 
     /** The name in a record. */
-    String label() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** The flag of {@code verify}. An environment takes the place of the data. */
-    String flag() {
+    public String flag() {
         return "--" + (this == ENVIRONMENT ? DATA : this).label();
     }
 
     /** The settings with this input at {@code path}. An absolute path is never taken for a keyword. */
-    TrainSettings addTo(TrainSettings settings, Path path) {
+    public TrainSettings addTo(TrainSettings settings, Path path) {
         return switch (this) {
             case DATA -> settings.with(TrainOption.DATA, path);
             case ENVIRONMENT -> settings.with(TrainOption.ENVIRONMENT, path);

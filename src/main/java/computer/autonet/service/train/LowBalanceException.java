@@ -7,7 +7,7 @@ import computer.autonet.base.CodedException;
 public final class LowBalanceException extends CodedException {
     private static final long serialVersionUID = 1L;
 
-    LowBalanceException(Amount balance, Amount budget, Amount cost) {
+    public LowBalanceException(Amount balance, Amount budget, Amount cost) {
         super(
                 "INSUFFICIENT_FUNDS",
                 "balance " + balance.brief() + " ATN, --budget " + budget,

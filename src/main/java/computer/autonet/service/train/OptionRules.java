@@ -1,6 +1,9 @@
 package computer.autonet.service.train;
 
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.service.train.search.SearchSpace;
+import computer.autonet.service.train.federation.MemberOptions;
+import computer.autonet.service.train.bounty.BountyOptions;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.data.tasks.TaskSplit;
 import computer.autonet.ml.model.llama.grpo.GrpoSettings;
 import computer.autonet.port.environment.Environment;
@@ -12,8 +15,8 @@ import computer.autonet.support.UserError;
 import java.util.List;
 
 /** Refuses options that contradict each other or are out of range, before any data is read. */
-record OptionRules(TrainSettings settings) {
-    static final int MAX_THREADS = 64;
+public record OptionRules(TrainSettings settings) {
+    public static final int MAX_THREADS = 64;
 
     private static final int MAX_PARTICIPANTS = 64;
 
@@ -21,7 +24,7 @@ record OptionRules(TrainSettings settings) {
     private static final double MAX_SPEED = 1e9;
 
     /** The constitution forbids smaller committees. */
-    static final int MIN_COORDINATORS = 3;
+    public static final int MIN_COORDINATORS = 3;
 
     private static final List<TrainOption<?>> NEED_REWARDS = List.of(
             TrainOption.CURRICULUM,
@@ -61,7 +64,7 @@ record OptionRules(TrainSettings settings) {
             TrainOption.SHEET,
             TrainOption.ENCODING);
 
-    void check() {
+    public void check() {
         if (settings.has(TrainOption.FEDERATION)) {
             MemberOptions.check(settings);
             requireRange(TrainOption.THREADS, 1, MAX_THREADS);
@@ -201,7 +204,7 @@ record OptionRules(TrainSettings settings) {
     }
 
     /** For a job that uploads its initial model unencrypted. */
-    void requireConsentForWeights() {
+    public void requireConsentForWeights() {
         if (!settings.has(TrainOption.PUBLISH_MODEL)
                 && (settings.has(TrainOption.FROM) || BaseModelName.mayBePrivate(settings))) {
             throw new UserError(
@@ -281,7 +284,7 @@ record OptionRules(TrainSettings settings) {
         });
     }
 
-    void requireRange(TrainOption<Integer> option, int min, int max) {
+    public void requireRange(TrainOption<Integer> option, int min, int max) {
         int value = settings.find(option).orElse(min);
         if (value < min || value > max) {
             throw new UserError(

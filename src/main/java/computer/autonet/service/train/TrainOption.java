@@ -3,7 +3,7 @@ package computer.autonet.service.train;
 import computer.autonet.base.Identity;
 import computer.autonet.ml.data.column.DateOrder;
 import computer.autonet.ml.data.dataset.LearningTask;
-import computer.autonet.ml.data.dataset.SplitChoice;
+import computer.autonet.ml.data.dataset.split.SplitChoice;
 import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.ml.model.llama.grpo.GrpoSettings;
 import computer.autonet.ml.selection.ClassWeighting;

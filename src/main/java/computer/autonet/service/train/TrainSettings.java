@@ -3,7 +3,7 @@ package computer.autonet.service.train;
 import computer.autonet.base.Amount;
 import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.dataset.SplitOptions;
+import computer.autonet.ml.data.dataset.split.SplitOptions;
 import computer.autonet.ml.selection.FamilyOption;
 import computer.autonet.ml.selection.InputSizes;
 import computer.autonet.port.training.ModelDesigner;
@@ -57,14 +57,14 @@ public final class TrainSettings {
         return new TrainSettings(changed);
     }
 
-    TrainSettings without(TrainOption<?>... options) {
+    public TrainSettings without(TrainOption<?>... options) {
         Map<TrainOption<?>, Object> kept = new LinkedHashMap<>(values);
         Stream.of(options).forEach(kept::remove);
         return new TrainSettings(kept);
     }
 
     /** The given value. */
-    @SuppressWarnings("unchecked") // with() stores only values of the option's type.
+    @SuppressWarnings("unchecked") public // with() stores only values of the option's type.
     <T> Optional<T> find(TrainOption<T> option) {
         return Optional.ofNullable((T) values.get(option));
     }
@@ -83,41 +83,41 @@ public final class TrainSettings {
         return List.copyOf(values.keySet());
     }
 
-    boolean isRemote() {
+    public boolean isRemote() {
         return has(TrainOption.GATEWAY) || NETWORK_ONLY.stream().anyMatch(this::has);
     }
 
     /** Whether the models are encrypted to the members too. */
-    boolean isConfidential() {
+    public boolean isConfidential() {
         return has(TrainOption.MEMBER) && !has(TrainOption.PUBLISH_MODEL);
     }
 
-    boolean isSearch() {
+    public boolean isSearch() {
         return get(TrainOption.SEARCH) > 1;
     }
 
-    boolean hasRewards() {
+    public boolean hasRewards() {
         return has(TrainOption.ENVIRONMENT) || has(TrainOption.REWARD);
     }
 
     /** What the model learns from: the environment or the data. */
-    Optional<Path> source() {
+    public Optional<Path> source() {
         return find(TrainOption.ENVIRONMENT).or(() -> find(TrainOption.DATA));
     }
 
-    Optional<String> title() {
+    public Optional<String> title() {
         return find(TrainOption.NAME).map(ProjectTitle::checked);
     }
 
-    Amount budget() {
+    public Amount budget() {
         return Parse.amount(get(TrainOption.BUDGET));
     }
 
-    Optional<PhaseTimes> phases() {
+    public Optional<PhaseTimes> phases() {
         return find(TrainOption.PHASE_SECONDS).map(seconds -> PhaseTimes.each(TimeUnit.SECONDS.toMillis(seconds)));
     }
 
-    ModelDesigner.Choice choice() {
+    public ModelDesigner.Choice choice() {
         return new ModelDesigner.Choice(
                 find(TrainOption.MODEL),
                 get(TrainOption.LORA),
@@ -128,14 +128,14 @@ public final class TrainSettings {
     }
 
     /** A value that turns an option off, as in {@code --lora 0}, suits every family. */
-    Set<FamilyOption> familyOptions() {
+    public Set<FamilyOption> familyOptions() {
         return given().stream()
                 .filter(option -> !Objects.equals(values.get(option), option.equals(TrainOption.SEARCH) ? 1 : 0))
                 .flatMap(option -> FamilyOption.ofFlag(option.flag()).stream())
                 .collect(Collectors.toSet());
     }
 
-    ReadOptions reading() {
+    public ReadOptions reading() {
         return InputSizes.checked(new ReadOptions(
                 find(TrainOption.LABEL),
                 find(TrainOption.TEXT),
@@ -151,7 +151,7 @@ public final class TrainSettings {
                 has(TrainOption.BETA)));
     }
 
-    SplitOptions splitting() {
+    public SplitOptions splitting() {
         return new SplitOptions(
                 find(TrainOption.VALIDATION),
                 find(TrainOption.SPLIT_BY),

@@ -1,12 +1,17 @@
 package computer.autonet.service.train;
 
+import computer.autonet.service.train.record.RecordedRecipe;
+import computer.autonet.service.train.run.ProjectFollower;
+import computer.autonet.service.train.record.Oversight;
+import computer.autonet.service.train.record.FinalScores;
+import computer.autonet.service.train.bounty.BountyShares;
 import computer.autonet.base.Amount;
 import computer.autonet.base.TerminalText;
-import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.ml.data.folder.ColumnsOnnx;
-import computer.autonet.ml.data.folder.ModelCard;
-import computer.autonet.ml.data.folder.ModelFolder;
-import computer.autonet.ml.data.folder.RecordVersion;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.folder.ColumnsOnnx;
+import computer.autonet.ml.folder.ModelCard;
+import computer.autonet.ml.folder.ModelFolder;
+import computer.autonet.ml.folder.RecordVersion;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.Metric;
@@ -16,12 +21,12 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.terminal.Program;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.util.Map;
 
 /** The outcome of {@code train}, as text and JSON. It is {@code local} if the network was embedded. */
-record TrainingResult(
+public record TrainingResult(
         ProjectFollower.Finished run,
         SavedModel model,
         FinalScores scores,
@@ -34,7 +39,7 @@ record TrainingResult(
     private static final int PRINTED_CLASSES = 10;
 
     /** A project's settings for people, by name. */
-    static Map<String, String> describe(ProjectTerms terms, boolean local) {
+    public static Map<String, String> describe(ProjectTerms terms, boolean local) {
         Oversight oversight = Oversight.of(terms);
         Map<String, String> lines =
                 RecordedRecipe.of(terms).describe(ModelDefinition.of(terms.recipe()), oversight, RecordVersion.V2);
@@ -48,7 +53,7 @@ record TrainingResult(
         return model.manifest().schema().metric();
     }
 
-    void report(TrainingListener listener) {
+    public void report(TrainingListener listener) {
         listener.line("");
         if (run.terms().scalingOrNone().bestRound().isPresent()) {
             listener.line(
@@ -118,7 +123,7 @@ record TrainingResult(
         return report;
     }
 
-    Report json() {
+    public Report json() {
         Report metrics = scores.metrics(model, run.encoder());
         HiddenTaskSummary.of(run.result())
                 .ifPresent(

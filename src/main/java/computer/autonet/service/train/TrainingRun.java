@@ -1,5 +1,15 @@
 package computer.autonet.service.train;
 
+import computer.autonet.service.train.run.TrainingProposal;
+import computer.autonet.service.train.run.TrainWorkflow;
+import computer.autonet.service.train.run.NetworkTraining;
+import computer.autonet.service.train.plan.JobPlanner;
+import computer.autonet.service.train.federation.FederatedTraining;
+import computer.autonet.service.train.run.FeatureTraining;
+import computer.autonet.service.train.run.FeatureOptions;
+import computer.autonet.service.train.run.EmbeddedNetwork;
+import computer.autonet.service.train.bounty.BountyTraining;
+import computer.autonet.service.train.plan.AutoEncoderChoice;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -11,7 +21,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.proposal.ProposalRules;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.MemberArguments;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
 import java.nio.file.Path;

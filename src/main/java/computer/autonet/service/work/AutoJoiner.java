@@ -12,7 +12,7 @@ import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.Observed;
-import computer.autonet.client.ProjectReviews;
+import computer.autonet.client.court.ProjectReviews;
 import computer.autonet.client.ProvedFacts;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Risk;

@@ -7,7 +7,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Risk;
-import computer.autonet.client.TrialProofs;
+import computer.autonet.client.court.TrialProofs;
 import computer.autonet.engine.challenge.ChallengeExaminer;
 import computer.autonet.engine.challenge.ComputingJuror;
 import computer.autonet.engine.challenge.Examination;

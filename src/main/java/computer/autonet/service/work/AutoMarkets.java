@@ -7,7 +7,7 @@ import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.engine.market.ModelPool;
 import computer.autonet.engine.market.SellerPolicy;
-import computer.autonet.engine.work.training.RoundAuditor;
+import computer.autonet.engine.work.training.replay.RoundAuditor;
 import computer.autonet.ml.inference.MarketModelLoader;
 import computer.autonet.ml.inference.ReferenceSpeed;
 import computer.autonet.port.training.Trainer;

@@ -10,7 +10,7 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.learning.Parameters;
-import computer.autonet.protocol.project.BountyStatus;
+import computer.autonet.protocol.project.bounty.BountyStatus;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.protocol.task.Truth;

@@ -1,7 +1,7 @@
 package computer.autonet.service.work;
 
 import computer.autonet.base.Hash;
-import computer.autonet.client.JudgeNote;
+import computer.autonet.client.court.JudgeNote;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.LocalModel;
 import computer.autonet.support.UserError;

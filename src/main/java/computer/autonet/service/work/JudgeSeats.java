@@ -6,7 +6,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Risk;
-import computer.autonet.client.TrialProofs;
+import computer.autonet.client.court.TrialProofs;
 import computer.autonet.engine.governance.jury.MachineJudge;
 import computer.autonet.port.training.WorkStore;
 import computer.autonet.protocol.court.CourtState;

@@ -7,7 +7,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
-import computer.autonet.client.TrialProofs;
+import computer.autonet.client.court.TrialProofs;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtState;

@@ -1,6 +1,6 @@
 package computer.autonet.service.work;
 
-import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.protocol.task.BountyTerms;
 import computer.autonet.support.UserError;

@@ -16,7 +16,7 @@ import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

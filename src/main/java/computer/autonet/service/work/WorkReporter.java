@@ -5,7 +5,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
-import computer.autonet.engine.work.training.DutyTimes;
+import computer.autonet.engine.work.training.timing.DutyTimes;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.protocol.committee.CommitteeCommand;

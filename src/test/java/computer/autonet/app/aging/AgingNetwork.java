@@ -31,7 +31,7 @@ import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
-import computer.autonet.service.train.TinyOrders;
+import computer.autonet.service.train.plan.TinyOrders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

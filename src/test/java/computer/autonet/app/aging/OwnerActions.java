@@ -2,7 +2,7 @@ package computer.autonet.app.aging;
 
 import computer.autonet.audit.BackupSeries;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.service.train.TinyOrders;
+import computer.autonet.service.train.plan.TinyOrders;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;

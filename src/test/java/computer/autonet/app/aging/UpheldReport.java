@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.client.JuryDuty;
+import computer.autonet.client.court.JuryDuty;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.NetworkCourt;

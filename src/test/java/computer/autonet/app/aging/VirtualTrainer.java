@@ -2,7 +2,7 @@ package computer.autonet.app.aging;
 
 import computer.autonet.client.Timer;
 import computer.autonet.port.training.Trainer;
-import computer.autonet.service.train.TinyOrders;
+import computer.autonet.service.train.plan.TinyOrders;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

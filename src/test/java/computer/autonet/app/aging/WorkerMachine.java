@@ -2,7 +2,7 @@ package computer.autonet.app.aging;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
-import computer.autonet.engine.governance.CertifiedPast;
+import computer.autonet.engine.governance.checkpoint.CertifiedPast;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.port.keys.Keys;
 import computer.autonet.port.training.Trainer;
@@ -10,7 +10,7 @@ import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.service.work.Console;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Instant;

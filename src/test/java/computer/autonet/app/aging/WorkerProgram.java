@@ -2,9 +2,9 @@ package computer.autonet.app.aging;
 
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.engine.governance.CertifiedPast;
-import computer.autonet.engine.governance.CertifiedPastSteps;
-import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.governance.checkpoint.CertifiedPast;
+import computer.autonet.engine.governance.checkpoint.CertifiedPastSteps;
+import computer.autonet.engine.governance.checkpoint.Certifier;
 import computer.autonet.engine.market.ModelPool;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;

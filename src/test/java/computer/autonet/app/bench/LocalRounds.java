@@ -1,7 +1,7 @@
 package computer.autonet.app.bench;
 
 import computer.autonet.base.Identity;
-import computer.autonet.engine.work.training.CommitteeSelection;
+import computer.autonet.engine.work.training.evaluation.CommitteeSelection;
 import computer.autonet.ml.model.BatchSampler;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily.Hyperparameters;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily.Hyperparameters;
-import computer.autonet.service.train.LoraScaling;
+import computer.autonet.service.train.plan.LoraScaling;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package computer.autonet.app.bench;
 
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;

@@ -7,7 +7,7 @@ import computer.autonet.app.bench.sim.SimulatedMachine;
 import computer.autonet.base.Identity;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.port.training.ModelManifest;
-import computer.autonet.protocol.project.CheckJob;
+import computer.autonet.protocol.project.check.CheckJob;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;

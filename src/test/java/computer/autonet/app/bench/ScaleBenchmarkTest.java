@@ -3,7 +3,7 @@ package computer.autonet.app.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.service.train.LoraScaling;
+import computer.autonet.service.train.plan.LoraScaling;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

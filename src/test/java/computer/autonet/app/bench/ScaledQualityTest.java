@@ -3,7 +3,7 @@ package computer.autonet.app.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.testkit.TestData;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package computer.autonet.app.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.protocol.role.Role;
 import java.io.IOException;
 import java.math.BigDecimal;

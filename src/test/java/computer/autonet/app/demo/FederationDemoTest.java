@@ -3,7 +3,7 @@ package computer.autonet.app.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.cli.progress.Screen;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -16,7 +16,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.Shell;
 import computer.autonet.cli.audit.VerifyCommand;
-import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.governance.checkpoint.Certifier;
 import computer.autonet.ml.data.NamedImages;
 import computer.autonet.ml.selection.InitialModel;
 import computer.autonet.ml.training.DispatchingTrainer;

@@ -19,7 +19,7 @@ import computer.autonet.client.NodeGateway;
 import computer.autonet.engine.bridge.BridgeRelayer;
 import computer.autonet.engine.bridge.BridgeSigner;
 import computer.autonet.engine.bridge.BridgeVoter;
-import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.governance.checkpoint.Certifier;
 import computer.autonet.port.BridgeChain;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.bridge.AnchorRoots;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.client.market.MarketClient;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.model.vision.TinyBackbone;
 import computer.autonet.ml.weights.OnnxGraphBuilder;
 import computer.autonet.port.training.SavedModel;

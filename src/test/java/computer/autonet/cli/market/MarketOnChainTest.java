@@ -25,7 +25,7 @@ import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.bridge.BridgeRelayer;
 import computer.autonet.engine.bridge.BridgeSigner;
 import computer.autonet.engine.bridge.BridgeVoter;
-import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.governance.checkpoint.Certifier;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.bridge.BridgeState;

@@ -9,7 +9,7 @@ import computer.autonet.cli.ClientCommands;
 import computer.autonet.client.market.AvoidedProviders;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.CliContext;
-import computer.autonet.terminal.ProfileStore;
+import computer.autonet.terminal.profile.ProfileStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

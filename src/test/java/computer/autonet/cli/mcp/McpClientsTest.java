@@ -13,7 +13,7 @@ import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.WorkListener;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.service.serve.ServerUnderTest;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.testkit.Local;

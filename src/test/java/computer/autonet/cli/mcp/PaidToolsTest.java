@@ -32,7 +32,7 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.support.JsonMappers;
-import computer.autonet.terminal.ProfileStore;
+import computer.autonet.terminal.profile.ProfileStore;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.LocalModels;

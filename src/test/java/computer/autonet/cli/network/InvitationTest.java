@@ -16,7 +16,7 @@ import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.terminal.AddressFile;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GrpcConnector;
-import computer.autonet.terminal.ProfileStore;
+import computer.autonet.terminal.profile.ProfileStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import computer.autonet.adapter.keystore.TlsAuthority;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.terminal.ProfileStore;
+import computer.autonet.terminal.profile.ProfileStore;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Patience;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Hash;
 import computer.autonet.cli.ClientCommands;
-import computer.autonet.terminal.ProfileOption;
+import computer.autonet.terminal.profile.ProfileOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

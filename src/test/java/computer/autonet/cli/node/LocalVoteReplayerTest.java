@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.port.llm.LocalModel;
 import computer.autonet.port.training.Quantization;
 import java.io.IOException;

@@ -14,7 +14,7 @@ import computer.autonet.port.training.ModelSpec;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.program.ProgramState;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Session;
 import java.io.ByteArrayInputStream;

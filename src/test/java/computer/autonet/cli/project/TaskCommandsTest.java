@@ -20,7 +20,7 @@ import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.protocol.task.TruthSeal;
 import computer.autonet.protocol.task.VoidReason;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -15,7 +15,7 @@ import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.protocol.task.VoidReason;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

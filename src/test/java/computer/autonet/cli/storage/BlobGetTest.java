@@ -7,7 +7,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.cli.AtAShell;
 import computer.autonet.cli.Shell;
-import computer.autonet.client.SealedContent;
+import computer.autonet.client.encryption.SealedContent;
 import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.v1.PutBlobRequest;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import computer.autonet.protocol.agreement.AgreementTerms;
 import computer.autonet.protocol.agreement.KeptBlob;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

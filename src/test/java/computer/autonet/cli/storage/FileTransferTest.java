@@ -10,7 +10,7 @@ import computer.autonet.cli.AtAShell;
 import computer.autonet.client.Failing;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.terminal.GatewayOptions;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.GetBlobRequest;
 import computer.autonet.v1.GetBlobResponse;

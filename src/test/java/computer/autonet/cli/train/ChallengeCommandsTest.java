@@ -16,7 +16,7 @@ import computer.autonet.cli.node.JudgeCommand;
 import computer.autonet.cli.node.WatchdogCommand;
 import computer.autonet.client.Subscription;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.governance.checkpoint.Certifier;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;

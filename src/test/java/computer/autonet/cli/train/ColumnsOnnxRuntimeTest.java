@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.api.Model;
 import computer.autonet.api.Prediction;
-import computer.autonet.ml.data.folder.ColumnsOnnx;
+import computer.autonet.ml.folder.ColumnsOnnx;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.PythonPeer;

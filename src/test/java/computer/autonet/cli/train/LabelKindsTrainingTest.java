@@ -3,8 +3,8 @@ package computer.autonet.cli.train;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.ml.data.folder.ModelStatement;
-import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.folder.ModelStatement;
+import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.nio.file.Files;

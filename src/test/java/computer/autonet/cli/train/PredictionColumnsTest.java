@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.dataset.SampleFiles;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.io.PrintWriter;

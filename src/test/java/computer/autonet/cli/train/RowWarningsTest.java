@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
 import computer.autonet.api.Prediction;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.nio.file.Files;

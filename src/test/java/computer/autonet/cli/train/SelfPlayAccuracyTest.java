@@ -3,7 +3,7 @@ package computer.autonet.cli.train;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.SavedModel;

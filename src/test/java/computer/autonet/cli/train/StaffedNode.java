@@ -10,7 +10,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.Subscription;
-import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.governance.checkpoint.Certifier;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.app.Main;
 import computer.autonet.app.demo.TinyTask;
 import computer.autonet.base.CodedException;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.TinyGrpo;

@@ -10,7 +10,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.work.Town;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.genesis.Genesis;

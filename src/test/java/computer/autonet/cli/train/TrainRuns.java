@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import computer.autonet.ml.data.folder.ModelStatement;
+import computer.autonet.ml.folder.ModelStatement;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Printed;
 import java.io.IOException;

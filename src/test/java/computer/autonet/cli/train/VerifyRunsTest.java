@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.api.Autonet;
 import computer.autonet.api.VerifyOptions;
 import computer.autonet.app.demo.TinyTask;
-import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.model.vision.TinyBackbone;
 import computer.autonet.port.file.Folders;
 import computer.autonet.testkit.Forked;

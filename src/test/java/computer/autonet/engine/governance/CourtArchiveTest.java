@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.ProjectReviews;
+import computer.autonet.client.court.ProjectReviews;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.Docket;

@@ -14,7 +14,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
-import computer.autonet.client.PrivateEvidence;
+import computer.autonet.client.court.PrivateEvidence;
 import computer.autonet.client.RefusedException;
 import computer.autonet.engine.governance.jury.MachineJudge;
 import computer.autonet.port.llm.Judge;

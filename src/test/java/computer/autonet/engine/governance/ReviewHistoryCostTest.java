@@ -7,7 +7,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
-import computer.autonet.client.ProjectReviews;
+import computer.autonet.client.court.ProjectReviews;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.trial.TrialState.Stage;
 import computer.autonet.v1.GatewayService;

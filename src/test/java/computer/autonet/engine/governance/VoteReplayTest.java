@@ -6,7 +6,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.JudgeNote;
+import computer.autonet.client.court.JudgeNote;
 import computer.autonet.engine.governance.jury.VoteReplay;
 import computer.autonet.engine.governance.jury.VoteReplay.Outcome;
 import computer.autonet.engine.governance.jury.VoteReplay.Part;

@@ -40,7 +40,7 @@ import computer.autonet.ml.inference.MarketModelLoader;
 import computer.autonet.ml.inference.PackedFunctions;
 import computer.autonet.ml.model.bert.ByteLevelBert;
 import computer.autonet.ml.model.bert.TinyHeads;
-import computer.autonet.ml.tensor.CpuFeatures;
+import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import computer.autonet.port.Evaluators;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.market.FunctionRuntime;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.ml.inference.MarketModelLoader;
-import computer.autonet.ml.tensor.CpuFeatures;
+import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.BlobRef;

@@ -10,7 +10,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.GatewayApi;
-import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.training.CoordinatorDuty;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;

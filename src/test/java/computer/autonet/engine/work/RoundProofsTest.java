@@ -12,7 +12,7 @@ import computer.autonet.client.ProvedFacts;
 import computer.autonet.client.Verification;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
-import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.PhaseTimes;

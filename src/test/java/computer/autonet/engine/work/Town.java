@@ -14,7 +14,7 @@ import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Witness;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.engine.work.training.WorkListener;

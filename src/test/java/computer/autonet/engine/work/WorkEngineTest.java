@@ -9,7 +9,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyUse;

@@ -5,7 +5,7 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.work.Console;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.testkit.PacedRounds;
 import computer.autonet.testkit.TinyProject;
 import computer.autonet.testkit.WorkingNode;

@@ -3,7 +3,7 @@ package computer.autonet.ml.data;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.support.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;

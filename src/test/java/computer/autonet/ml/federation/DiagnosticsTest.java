@@ -3,9 +3,9 @@ package computer.autonet.ml.federation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
-import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
-import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.ClassTarget;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.NumberTarget;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.TargetEncoding;
 import computer.autonet.ml.federation.PrivacyBudget.Stage;
 import java.util.Arrays;
 import java.util.Collections;

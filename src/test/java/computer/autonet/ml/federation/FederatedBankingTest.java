@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.dataset.DataImporter;
-import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.ClassTarget;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.model.CpuModel;

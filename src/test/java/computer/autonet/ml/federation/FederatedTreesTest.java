@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.model.trees.TreesFamily;
 import computer.autonet.port.federation.SecureSums;
 import computer.autonet.port.federation.StudySettings;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import computer.autonet.base.Hash;
-import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.port.federation.StudyOptions;
 import computer.autonet.port.federation.StudySettings;

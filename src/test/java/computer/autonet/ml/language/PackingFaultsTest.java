@@ -2,7 +2,7 @@ package computer.autonet.ml.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Patience;
 import java.io.File;

@@ -2,9 +2,9 @@ package computer.autonet.ml.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.ml.data.folder.MergedFolder;
-import computer.autonet.ml.data.folder.ModelFolder;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.ml.folder.MergedFolder;
+import computer.autonet.ml.folder.ModelFolder;
+import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.ml.model.llama.DecoderCheckpoint;
 import computer.autonet.testkit.LanguageReference;
 import computer.autonet.testkit.PythonPeer;

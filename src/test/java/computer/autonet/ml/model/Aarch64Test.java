@@ -3,7 +3,7 @@ package computer.autonet.ml.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import computer.autonet.ml.tensor.KernelLibraries;
+import computer.autonet.ml.tensor.kernel.KernelLibraries;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

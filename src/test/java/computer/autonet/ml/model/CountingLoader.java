@@ -24,7 +24,7 @@ final class CountingLoader extends ClassLoader {
     private static final Set<String> REPLACED = Set.of(
             "computer/autonet/ml/training/TracedTraining.threadClock()",
             "computer/autonet/ml/model/FeatureCache.maxBytes()",
-            "computer/autonet/ml/tensor/CpuFeatures.hasC2()",
+            "computer/autonet/ml/tensor/kernel/CpuFeatures.hasC2()",
             "java/lang/System.getenv()");
 
     /** The machine that the loaded copy sees. One thread computes at a time. */

@@ -2,7 +2,7 @@ package computer.autonet.ml.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.ml.tensor.CpuOps;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.port.training.EncodedExamples;
 import java.util.Arrays;
 import java.util.List;

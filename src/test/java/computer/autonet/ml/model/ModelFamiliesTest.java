@@ -8,7 +8,7 @@ import computer.autonet.ml.model.bert.BertFamily;
 import computer.autonet.ml.model.bert.EncoderShape;
 import computer.autonet.ml.model.cnn.CnnFamily;
 import computer.autonet.ml.model.mlp.MlpFamily;
-import computer.autonet.ml.tensor.CpuOps;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.training.djl.DjlOps;
 import computer.autonet.port.training.EncodedExamples;

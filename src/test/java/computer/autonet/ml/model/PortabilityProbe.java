@@ -5,7 +5,7 @@ import computer.autonet.ml.model.jepa.JepaFamily;
 import computer.autonet.ml.model.llama.SampleDecoder;
 import computer.autonet.ml.model.llama.grpo.SampleGrpo;
 import computer.autonet.ml.model.trees.SampleTrees;
-import computer.autonet.ml.tensor.CpuFeatures;
+import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;

@@ -1,7 +1,7 @@
 package computer.autonet.ml.model;
 
-import computer.autonet.engine.work.training.DatasetSize;
-import computer.autonet.engine.work.training.DutyTimes;
+import computer.autonet.engine.work.training.timing.DatasetSize;
+import computer.autonet.engine.work.training.timing.DutyTimes;
 import computer.autonet.ml.model.CountingLoader.Machine;
 import computer.autonet.ml.model.bert.BertFamily;
 import computer.autonet.ml.model.bert.EncoderShape;

@@ -2,7 +2,7 @@ package computer.autonet.ml.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.testkit.GivenPredictions;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;

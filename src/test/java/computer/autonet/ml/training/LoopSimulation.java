@@ -2,7 +2,7 @@ package computer.autonet.ml.training;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.engine.work.training.UpdateEvaluator;
+import computer.autonet.engine.work.training.evaluation.UpdateEvaluator;
 import computer.autonet.ml.data.DataSet;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.Partition;

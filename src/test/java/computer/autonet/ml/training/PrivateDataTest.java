@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.engine.work.training.UpdateEvaluator;
+import computer.autonet.engine.work.training.evaluation.UpdateEvaluator;
 import computer.autonet.ml.data.DataSet;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.Partition;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Hash;
 import computer.autonet.engine.work.SoftmaxTrainer;
-import computer.autonet.engine.work.training.Watchdog;
+import computer.autonet.engine.work.training.replay.Watchdog;
 import computer.autonet.protocol.law.Law;
 import java.util.ArrayList;
 import java.util.List;

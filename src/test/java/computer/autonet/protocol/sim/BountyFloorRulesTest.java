@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
-import computer.autonet.protocol.project.BountyRound;
+import computer.autonet.protocol.project.bounty.BountyRound;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectStaffing;

@@ -25,7 +25,7 @@ import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.ProjectView;
-import computer.autonet.engine.work.training.Watchdog;
+import computer.autonet.engine.work.training.replay.Watchdog;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.challenge.ChallengeOutcome;

@@ -11,7 +11,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.engine.challenge.Examination;
 import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Town;
-import computer.autonet.engine.work.training.RoundAuditor;
+import computer.autonet.engine.work.training.replay.RoundAuditor;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.TrainingPlan;

@@ -5,7 +5,7 @@ import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.protocol.process.Command;
-import computer.autonet.protocol.project.CheckJob;
+import computer.autonet.protocol.project.check.CheckJob;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 

@@ -16,7 +16,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;

@@ -2,7 +2,7 @@ package computer.autonet.protocol.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.testkit.Campaign;
 import java.util.Arrays;

@@ -8,7 +8,7 @@ import computer.autonet.base.Causes;
 import computer.autonet.base.Identity;
 import computer.autonet.client.RefusedException;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.protocol.committee.Candidate;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.committee.CommitteeState;

@@ -7,7 +7,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.client.JuryDuty;
+import computer.autonet.client.court.JuryDuty;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtState;

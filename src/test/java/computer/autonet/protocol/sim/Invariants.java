@@ -20,7 +20,7 @@ import computer.autonet.protocol.process.Kernel;
 import computer.autonet.protocol.process.Parcel;
 import computer.autonet.protocol.process.Payload;
 import computer.autonet.protocol.process.ProcessState;
-import computer.autonet.protocol.project.BountyStatus;
+import computer.autonet.protocol.project.bounty.BountyStatus;
 import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectState;

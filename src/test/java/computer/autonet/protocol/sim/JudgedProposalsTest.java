@@ -11,7 +11,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.ProjectReviews;
+import computer.autonet.client.court.ProjectReviews;
 import computer.autonet.engine.governance.jury.MachineJudge;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.training.WorkListener;

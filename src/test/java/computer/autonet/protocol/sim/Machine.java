@@ -4,7 +4,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Timer;
 import computer.autonet.client.Witness;
-import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.governance.checkpoint.Certifier;
 import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.within;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
-import computer.autonet.protocol.project.CheckJob;
+import computer.autonet.protocol.project.check.CheckJob;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectTerms;

@@ -37,7 +37,7 @@ import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.protocol.project.ContestedWork;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.task.BountyTerms;
-import computer.autonet.service.serve.RemoteModel;
+import computer.autonet.service.predict.RemoteModel;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.Collusion;
 import computer.autonet.v1.AccountPosting;

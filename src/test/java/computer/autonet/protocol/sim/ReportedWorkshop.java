@@ -6,7 +6,7 @@ import static computer.autonet.protocol.trial.ReportedProject.UPHELD;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.JuryDuty;
+import computer.autonet.client.court.JuryDuty;
 import computer.autonet.protocol.account.Backed;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtEvent;

@@ -1,6 +1,6 @@
 package computer.autonet.protocol.sim;
 
-import computer.autonet.protocol.project.UpdateCheck;
+import computer.autonet.protocol.project.check.UpdateCheck;
 import computer.autonet.protocol.sim.ScriptedMember.Conduct;
 import java.util.List;
 import java.util.function.Predicate;

@@ -12,7 +12,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.Town;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.challenge.ChallengeTerms;

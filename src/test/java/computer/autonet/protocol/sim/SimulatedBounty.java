@@ -22,7 +22,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.process.Outcome;
-import computer.autonet.protocol.project.BountyStatus;
+import computer.autonet.protocol.project.bounty.BountyStatus;
 import computer.autonet.protocol.project.DeclaredModel;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectBudget;

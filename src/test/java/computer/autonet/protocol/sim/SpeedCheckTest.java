@@ -3,8 +3,8 @@ package computer.autonet.protocol.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.engine.work.SoftmaxTrainer;
-import computer.autonet.engine.work.training.RoundAuditor;
-import computer.autonet.engine.work.training.SpeedCheck;
+import computer.autonet.engine.work.training.replay.RoundAuditor;
+import computer.autonet.engine.work.training.timing.SpeedCheck;
 import computer.autonet.port.training.CpuReference;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.TrainingException;

@@ -8,7 +8,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.ParticipantContext;
-import computer.autonet.engine.work.training.RoundAuditor;
+import computer.autonet.engine.work.training.replay.RoundAuditor;
 import computer.autonet.engine.work.training.SolverDuty;
 import computer.autonet.ml.model.trees.TreesFamily;
 import computer.autonet.port.training.EncodedExamples;

@@ -11,7 +11,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.Town;

@@ -24,7 +24,7 @@ import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.SizedModels;
 import computer.autonet.testkit.VirtualNetwork;

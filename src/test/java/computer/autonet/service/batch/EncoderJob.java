@@ -6,7 +6,7 @@ import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.Quantization;
-import computer.autonet.service.serve.PredictionOutput;
+import computer.autonet.service.predict.PredictionOutput;
 import computer.autonet.support.Notice;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -14,7 +14,7 @@ import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.Pieces;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.Quantization;
-import computer.autonet.service.serve.PredictionOutput;
+import computer.autonet.service.predict.PredictionOutput;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.ScriptedLlama;
 import computer.autonet.testkit.TinyLlama;

@@ -22,7 +22,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.testkit.People;

@@ -8,7 +8,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.CodedException;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.language.LanguageModels;
-import computer.autonet.ml.tensor.CpuFeatures;
+import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.Judge.Brief;

@@ -9,7 +9,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;

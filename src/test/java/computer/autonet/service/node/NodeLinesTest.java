@@ -13,7 +13,7 @@ import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.VoidReason;
 import computer.autonet.service.work.Console;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

@@ -2,7 +2,7 @@ package computer.autonet.service.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.PythonPeer;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.LearningTask;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.dataset.TextUse;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.selection.InitialModel;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelDesigner;

@@ -10,7 +10,7 @@ import computer.autonet.api.InferOptions;
 import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
 import computer.autonet.api.Prediction;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.model.bert.BertFamily;
 import computer.autonet.ml.model.bert.SentenceEncoder;

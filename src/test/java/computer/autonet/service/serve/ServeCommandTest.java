@@ -12,7 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.dataset.SampleFiles;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GeneratedText;
 import computer.autonet.port.language.GeneratedToken;

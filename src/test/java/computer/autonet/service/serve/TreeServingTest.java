@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Bytes;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.inference.MarketModelLoader;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.market.MarketModel;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.evaluation.LinearProbe;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;

@@ -1,5 +1,10 @@
 package computer.autonet.service.train;
 
+import computer.autonet.service.train.plan.PenguinOrders;
+import computer.autonet.service.train.plan.TrainingOrder;
+import computer.autonet.service.train.plan.TrainingOffer;
+import computer.autonet.service.train.run.ProjectLauncher;
+import computer.autonet.service.train.run.EmbeddedNetwork;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +17,7 @@ import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.training.WorkListener;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.ProjectName;
 import computer.autonet.port.training.Trainer;

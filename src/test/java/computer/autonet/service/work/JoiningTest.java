@@ -41,7 +41,7 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.ScalingTerms;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.testkit.TinyProject;
 import computer.autonet.testkit.VirtualNetwork;
 import java.io.PrintWriter;

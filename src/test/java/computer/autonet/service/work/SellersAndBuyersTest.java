@@ -27,7 +27,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.service.work.SellingNetwork.Machine;
-import computer.autonet.terminal.Report;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.SizedModels;
 import java.time.Duration;

@@ -35,7 +35,7 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.market.SoldFunction;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.testkit.VirtualNetwork;
 import computer.autonet.v1.GetNetworkRequest;
 import java.io.PrintWriter;

@@ -12,7 +12,7 @@ import computer.autonet.client.UnreachableException;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.role.Role;
-import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import io.grpc.Status;
 import java.io.PrintWriter;
 import java.io.StringWriter;

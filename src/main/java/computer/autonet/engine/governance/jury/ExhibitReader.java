@@ -3,7 +3,7 @@ package computer.autonet.engine.governance.jury;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.PrivateEvidence;
+import computer.autonet.client.court.PrivateEvidence;
 import computer.autonet.port.file.FileFormat;
 import computer.autonet.port.file.UnusableFileException;
 import computer.autonet.port.llm.Briefs;

@@ -1,7 +1,7 @@
 package computer.autonet.engine.governance.jury;
 
 import computer.autonet.base.Bytes;
-import computer.autonet.client.ModelReview;
+import computer.autonet.client.court.ModelReview;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.port.market.MarketModel;

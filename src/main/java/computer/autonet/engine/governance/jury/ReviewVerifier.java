@@ -2,14 +2,14 @@ package computer.autonet.engine.governance.jury;
 
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
-import computer.autonet.client.ModelReview;
-import computer.autonet.client.ModelReviews;
+import computer.autonet.client.court.ModelReview;
+import computer.autonet.client.court.ModelReviews;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.engine.market.AnswerExaminer;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.trial.Matter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package computer.autonet.engine.governance.jury;
 
 import computer.autonet.client.Freshness;
-import computer.autonet.client.JudgeNote;
-import computer.autonet.client.ModelReview;
+import computer.autonet.client.court.JudgeNote;
+import computer.autonet.client.court.ModelReview;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeTranscript;

@@ -1,5 +1,6 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.engine.work.training.evaluation.Averages;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;

@@ -1,5 +1,8 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.engine.work.training.timing.DatasetSize;
+import computer.autonet.engine.work.training.evaluation.BountyWork;
+import computer.autonet.engine.work.training.timing.BountyPhases;
 import computer.autonet.base.Durations;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Freshness;

@@ -10,11 +10,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 
 /** Runs asynchronous steps with a limit on how many are in progress. */
-final class Concurrently {
+public final class Concurrently {
     private Concurrently() {}
 
     /** The results are in the order of the items. A slow step holds up no other. */
-    static <T, R> CompletionStage<List<R>> each(List<T> items, int limit, Function<T, CompletionStage<R>> step) {
+    public static <T, R> CompletionStage<List<R>> each(List<T> items, int limit, Function<T, CompletionStage<R>> step) {
         Queue<CompletableFuture<Void>> waiting = new ConcurrentLinkedQueue<>();
         Runnable admit = () -> Optional.ofNullable(waiting.poll()).ifPresent(turn -> turn.complete(null));
         List<CompletableFuture<R>> results = new ArrayList<>();

@@ -1,5 +1,6 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.engine.work.training.evaluation.Averages;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;

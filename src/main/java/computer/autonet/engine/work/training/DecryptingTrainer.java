@@ -1,7 +1,7 @@
 package computer.autonet.engine.work.training;
 
 import computer.autonet.base.BlobId;
-import computer.autonet.client.BlobCipher;
+import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.CpuReference;
@@ -28,7 +28,7 @@ import java.util.function.Function;
  * Runs a model whose frozen weights are stored encrypted (OWNED-23). The trainer below is shared between projects and caches open models
  * by manifest. It gets the weights under secret names, so that a stranger's copy of the public manifest never finds the open model.
  */
-final class DecryptingTrainer implements Trainer {
+public final class DecryptingTrainer implements Trainer {
     private final Trainer trainer;
     private final BlobCipher cipher;
     private final BlobSource stored;
@@ -45,7 +45,7 @@ final class DecryptingTrainer implements Trainer {
     }
 
     /** {@code shared} itself unless the model has encrypted frozen weights, which are then read from {@code stored}. */
-    static Trainer of(Trainer shared, ModelDefinition model, BlobCipher cipher, BlobSource stored) {
+    public static Trainer of(Trainer shared, ModelDefinition model, BlobCipher cipher, BlobSource stored) {
         return cipher.encrypts()
                         && model instanceof ModelManifest manifest
                         && !manifest.frozen().isEmpty()

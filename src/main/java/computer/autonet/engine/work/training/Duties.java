@@ -4,7 +4,7 @@ import computer.autonet.port.training.Examples;
 import java.util.Optional;
 
 /**
- * A factory for the duty of each role. {@link #OWED} makes the honest ones; {@code engine.adversary} has the cheating
+ * A factory for the duty of each role. {@link #OWED} makes the honest ones; {@code app.demo.adversary} has the cheating
  * ones.
  */
 public interface Duties {

@@ -1,7 +1,7 @@
 package computer.autonet.engine.work.training;
 
 import computer.autonet.base.BlobId;
-import computer.autonet.client.BlobCipher;
+import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingPlan;

@@ -44,12 +44,12 @@ public record HiddenTasks(List<Entry> entries) {
         entries = List.copyOf(entries);
     }
 
-    static long maxBytes(ExampleSchema schema, int tasks) {
+    public static long maxBytes(ExampleSchema schema, int tasks) {
         return Integer.BYTES * (1L + tasks) + EncodedExamples.maxBytes(schema, tasks);
     }
 
     /** Empty unless the bytes are a set of at most {@code limit} tasks of this schema. */
-    static Optional<HiddenTasks> parse(byte[] bytes, ExampleSchema schema, int limit) {
+    public static Optional<HiddenTasks> parse(byte[] bytes, ExampleSchema schema, int limit) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         int count = bytes.length < Integer.BYTES ? -1 : in.getInt();
         if (count < 0 || count > limit || in.remaining() < Integer.BYTES * count) {
@@ -76,7 +76,7 @@ public record HiddenTasks(List<Entry> entries) {
     }
 
     /** Empty if there is no task. */
-    Optional<EncodedExamples> examples() {
+    public Optional<EncodedExamples> examples() {
         return entries.stream().findFirst().map(first -> {
             EncodedExamples.Builder all = EncodedExamples.builder(first.task().schema());
             entries.forEach(entry -> all.add(entry.task(), 0));
@@ -85,7 +85,7 @@ public record HiddenTasks(List<Entry> entries) {
     }
 
     /** PROPOSE-05: the tasks that count. These are the environment's own, with each prompt once. */
-    HiddenTasks genuine(EnvironmentModel model, Origin origin) {
+    public HiddenTasks genuine(EnvironmentModel model, Origin origin) {
         Set<String> prompts = new HashSet<>();
         List<Entry> kept = new ArrayList<>();
         for (Entry entry : entries) {
@@ -98,7 +98,7 @@ public record HiddenTasks(List<Entry> entries) {
     }
 
     /** Samples a group of answers to each task. */
-    List<Measured> measure(EnvironmentModel model, float[] parameters, long seed) {
+    public List<Measured> measure(EnvironmentModel model, float[] parameters, long seed) {
         List<EnvironmentModel.Group> groups =
                 examples().map(tasks -> model.sample(parameters, tasks, seed)).orElse(List.of());
         return IntStream.range(0, groups.size())
@@ -107,18 +107,18 @@ public record HiddenTasks(List<Entry> entries) {
     }
 
     /** A task and the variance of its answers' rewards, from 0 to 0.25. */
-    record Measured(Entry entry, double variance) {
-        int level() {
+    public record Measured(Entry entry, double variance) {
+        public int level() {
             return entry.task().level(0);
         }
 
         /** PROPOSE-05: in millionths. Missing tasks count as 0. */
-        static long score(List<Measured> tasks, int fullSet) {
+        public static long score(List<Measured> tasks, int fullSet) {
             return Math.min(Law.WHOLE, 4 * varianceMicros(tasks.stream()) / fullSet);
         }
 
         /** Rounds each variance, so that the sum does not depend on the order. */
-        static long varianceMicros(Stream<Measured> tasks) {
+        public static long varianceMicros(Stream<Measured> tasks) {
             return tasks.mapToLong(task -> Math.round(task.variance * Law.WHOLE))
                     .sum();
         }

@@ -15,7 +15,7 @@ import java.util.concurrent.Executor;
 /** Copies of an owner's blobs in a participant's work store, where the owner cannot withdraw them (OWNED-13). */
 public record LocalBlobs(WorkStore store) {
     /** Disk space that copies leave for the journal, updates and votes. */
-    static final long RESERVE_BYTES = 1L << 30;
+    public static final long RESERVE_BYTES = 1L << 30;
 
     /** Disk space that the bases of finished projects leave for new projects. */
     private static final long LOW_DISK_BYTES = 4L << 30;

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /** Caches the most recent results of a deterministic computation, within a size limit. */
-final class Memoizer<K, V> {
+public final class Memoizer<K, V> {
     private final long most;
     private final ToLongFunction<V> size;
 
@@ -27,7 +27,7 @@ final class Memoizer<K, V> {
     }
 
     /** @param work done again for this asker if another's has failed, which may have been its own fault */
-    CompletionStage<V> get(K key, Supplier<? extends CompletionStage<V>> work) {
+    public CompletionStage<V> get(K key, Supplier<? extends CompletionStage<V>> work) {
         CompletableFuture<V> mine = new CompletableFuture<>();
         CompletableFuture<V> known;
         synchronized (results) {
@@ -61,11 +61,11 @@ final class Memoizer<K, V> {
     }
 
     /** Adds a result, unless the key is known. */
-    void put(K key, V result) {
+    public void put(K key, V result) {
         var unused = get(key, () -> CompletableFuture.completedFuture(result));
     }
 
-    void forget(K key) {
+    public void forget(K key) {
         synchronized (results) {
             results.remove(key);
         }

@@ -1,5 +1,12 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.engine.work.training.replay.TrainingReplay;
+import computer.autonet.engine.work.training.replay.TrainingDigest;
+import computer.autonet.engine.work.training.replay.ShardTraining;
+import computer.autonet.engine.work.training.replay.PublishedRound;
+import computer.autonet.engine.work.training.evaluation.OwnerDataVoter;
+import computer.autonet.engine.work.training.replay.Divergence;
+import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -12,7 +19,7 @@ import computer.autonet.protocol.aggregator.AggregationTerms;
 import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.DataShare;
 import computer.autonet.protocol.task.TaskState;

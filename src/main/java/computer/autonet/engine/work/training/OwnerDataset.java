@@ -1,12 +1,14 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.engine.work.training.replay.TraceStore;
+import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.client.BlobCipher;
-import computer.autonet.client.ProjectCiphers;
+import computer.autonet.client.encryption.BlobCipher;
+import computer.autonet.client.encryption.ProjectCiphers;
 import computer.autonet.client.RefusedException;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BlobSource;
@@ -21,7 +23,7 @@ import computer.autonet.protocol.project.ProjectAccess;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
@@ -158,14 +160,14 @@ public final class OwnerDataset {
     }
 
     /** The models that a task starts from, once the trainer has the frozen weights too. */
-    CompletionStage<RoundStart> open(TaskTerms terms) {
+    public CompletionStage<RoundStart> open(TaskTerms terms) {
         return modelCipher(RoundPolicies.access(terms), terms.recipe())
                 .thenCompose(unlocked -> open(terms.recipe()))
                 .thenCompose(opened -> start(terms));
     }
 
     /** The same for averaging, which needs no trainer. */
-    CompletionStage<RoundStart> start(TaskTerms terms) {
+    public CompletionStage<RoundStart> start(TaskTerms terms) {
         return modelCipher(RoundPolicies.access(terms), terms.recipe())
                 .thenCompose(cipher -> RoundStart.load(
                         terms,
@@ -185,11 +187,11 @@ public final class OwnerDataset {
                         .get(new SharedResults.Shard(id, codec, model), () -> decode(id, codec, model)));
     }
 
-    CompletionStage<Examples> validation(TaskTerms terms) {
+    public CompletionStage<Examples> validation(TaskTerms terms) {
         return shard(terms, terms.assignment().orElseThrow().validation());
     }
 
-    CompletionStage<Salt> runKey(TaskState.Evidence evidence, Identity solver) {
+    public CompletionStage<Salt> runKey(TaskState.Evidence evidence, Identity solver) {
         return codec(evidence.terms())
                 .thenApply(codec -> codec.runKey(
                         Tables.at(evidence.solutions(), solver),
@@ -197,7 +199,7 @@ public final class OwnerDataset {
     }
 
     /** OWNED-09: the result of the work or, if it fails for lack of data, that of the abstention. */
-    <T> CompletionStage<T> orAbstain(CompletionStage<T> work, Supplier<CompletionStage<T>> abstention) {
+    public <T> CompletionStage<T> orAbstain(CompletionStage<T> work, Supplier<CompletionStage<T>> abstention) {
         return work.exceptionallyCompose(failure -> {
             if (Causes.of(failure) instanceof RefusedException refused
                     && refused.code().equals(NO_DATA)) {
@@ -240,7 +242,7 @@ public final class OwnerDataset {
     }
 
     /** Completes at once unless the project is confidential; the source of its data does not matter. */
-    CompletionStage<BlobCipher> modelCipher(ProjectAccess access, Recipe recipe) {
+    public CompletionStage<BlobCipher> modelCipher(ProjectAccess access, Recipe recipe) {
         return ciphers(access.forModels(), recipe).thenApply(ProjectCiphers::models);
     }
 
@@ -293,14 +295,14 @@ public final class OwnerDataset {
                 .thenApply(found -> found.orElseThrow(() -> missing(id)));
     }
 
-    static RefusedException missing(BlobId id) {
+    public static RefusedException missing(BlobId id) {
         return new RefusedException(
                 NO_DATA,
                 "the owner's blob " + id + " is missing or too large",
                 "ask the project's owner to upload it again");
     }
 
-    static RefusedException malformed(BlobId id) {
+    public static RefusedException malformed(BlobId id) {
         return new RefusedException(
                 NO_DATA,
                 "the owner's blob " + id + " is malformed or does not fit the model",

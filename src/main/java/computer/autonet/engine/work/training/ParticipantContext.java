@@ -4,7 +4,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.BlobCipher;
+import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.client.Failures;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
@@ -74,7 +74,7 @@ public record ParticipantContext(
                 .apply(trainer);
     }
 
-    ParticipantContext computingWith(Trainer other, SharedResults results) {
+    public ParticipantContext computingWith(Trainer other, SharedResults results) {
         return new ParticipantContext(
                 key, role, project, network, other, store, results, misses, executor, listener, working, recorded);
     }
@@ -99,7 +99,7 @@ public record ParticipantContext(
      *
      * @param read nothing if they are not what was agreed
      */
-    <T> CompletionStage<Optional<T>> fetch(BlobId id, long most, Function<byte[], Optional<T>> read) {
+    public <T> CompletionStage<Optional<T>> fetch(BlobId id, long most, Function<byte[], Optional<T>> read) {
         return fetch(id, most, read, 1, network.timer().millis());
     }
 
@@ -209,7 +209,7 @@ public record ParticipantContext(
     }
 
     /** The same for somebody who takes no part. */
-    static CompletionStage<Parameters> model(
+    public static CompletionStage<Parameters> model(
             NetworkClient network, Trainer trainer, Executor executor, BlobId id, Recipe recipe, BlobCipher cipher) {
         int parameters = trainer.parameterCount(Recipes.model(recipe));
         return network.readBlob(
@@ -220,7 +220,7 @@ public record ParticipantContext(
     }
 
     /** WORK-09: a revealed update; nothing if it is not what was committed to, or no parameters of the model. */
-    CompletionStage<Optional<Parameters>> update(Update update, int parameters) {
+    public CompletionStage<Optional<Parameters>> update(Update update, int parameters) {
         return outcomes.updates.get(new SharedResults.SizedUpdate(update, parameters), () -> read(update, parameters));
     }
 
@@ -233,7 +233,7 @@ public record ParticipantContext(
                         .filter(read -> read.count() == parameters));
     }
 
-    static Optional<Parameters> parameters(byte[] plaintext) {
+    public static Optional<Parameters> parameters(byte[] plaintext) {
         try {
             return Optional.of(Parameters.decode(plaintext));
         } catch (MalformedParameters e) {
@@ -242,7 +242,7 @@ public record ParticipantContext(
     }
 
     /** WORK-09: a revealed truth; nothing if it is not what was committed to, or no labelled set. */
-    CompletionStage<Optional<Examples>> truth(TaskTerms terms, Truth truth) {
+    public CompletionStage<Optional<Examples>> truth(TaskTerms terms, Truth truth) {
         Recipe form = terms.recipe();
         int examples = terms.phases()
                 .examples(
@@ -254,7 +254,7 @@ public record ParticipantContext(
     }
 
     /** What a proposer has revealed; nothing if it is not what was committed to, or {@code parse} rejects it. */
-    <T> CompletionStage<Optional<T>> revealed(Truth truth, long maxBytes, Function<byte[], Optional<T>> parse) {
+    public <T> CompletionStage<Optional<T>> revealed(Truth truth, long maxBytes, Function<byte[], Optional<T>> parse) {
         return fetch(
                 truth.ciphertext(),
                 maxBytes,
@@ -262,7 +262,7 @@ public record ParticipantContext(
                         .flatMap(parse));
     }
 
-    static Optional<Examples> examples(byte[] plaintext) {
+    public static Optional<Examples> examples(byte[] plaintext) {
         try {
             return Optional.of(Examples.parse(plaintext));
         } catch (TrainingException e) {
@@ -271,12 +271,12 @@ public record ParticipantContext(
     }
 
     /** Empty unless the ciphertext holds the bytes that the solver revealed. */
-    static Optional<byte[]> open(Update update, byte[] ciphertext, BlobCipher cipher) {
+    public static Optional<byte[]> open(Update update, byte[] ciphertext, BlobCipher cipher) {
         Salt key = cipher.updateKey(Salt.of(update.salt().toArray()));
         return open(ciphertext, key.toArray(), update.plaintext());
     }
 
-    static Optional<byte[]> open(byte[] ciphertext, byte[] salt, BlobId expected) {
+    public static Optional<byte[]> open(byte[] ciphertext, byte[] salt, BlobId expected) {
         return Sealing.open(Salt.of(salt), ciphertext) instanceof Sealing.Opened.Plaintext plaintext
                         && BlobId.of(plaintext.bytes()).equals(expected)
                 ? Optional.of(plaintext.bytes())

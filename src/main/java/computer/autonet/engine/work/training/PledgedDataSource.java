@@ -1,5 +1,8 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.engine.work.training.replay.TrainingReplay;
+import computer.autonet.engine.work.training.replay.PublishedRound;
+import computer.autonet.engine.work.training.evaluation.Measurement;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;

@@ -44,7 +44,7 @@ public final class Recipes {
         return terms.scalingOrNone().optimization();
     }
 
-    static UpdateFormat updateFormat(TaskTerms terms) {
+    public static UpdateFormat updateFormat(TaskTerms terms) {
         return terms.safeguardsOrNone().aggregation().appendsTrees()
                 ? updateFormat(toTrainer(terms.recipe()))
                 : optimization(terms);

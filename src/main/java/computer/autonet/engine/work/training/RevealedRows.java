@@ -1,5 +1,6 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.engine.work.training.replay.TaskHistory;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelManifest;

@@ -2,7 +2,7 @@ package computer.autonet.engine.work.training;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
-import computer.autonet.client.BlobCipher;
+import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.protocol.learning.MalformedParameters;
 import computer.autonet.protocol.learning.OuterMomentum;
 import computer.autonet.protocol.learning.Parameters;
@@ -23,8 +23,8 @@ import java.util.function.Function;
  * @param start the base extrapolated by the outer momentum; solvers train from it, and updates are relative to it
  * @param cipher of the project's models and updates
  */
-record RoundStart(TaskTerms terms, Parameters base, Parameters start, BlobCipher cipher) {
-    static CompletionStage<RoundStart> load(
+public record RoundStart(TaskTerms terms, Parameters base, Parameters start, BlobCipher cipher) {
+    public static CompletionStage<RoundStart> load(
             TaskTerms terms, BlobCipher cipher, Function<BlobId, CompletionStage<Parameters>> model) {
         CompletionStage<Parameters> latest = model.apply(terms.base());
         int momentum = Recipes.optimization(terms).momentumMicros();
@@ -38,12 +38,12 @@ record RoundStart(TaskTerms terms, Parameters base, Parameters start, BlobCipher
     }
 
     /** The encoded update; empty unless the ciphertext holds the bytes that the solver revealed. */
-    Optional<byte[]> open(Update update, byte[] ciphertext) {
+    public Optional<byte[]> open(Update update, byte[] ciphertext) {
         return ParticipantContext.open(update, ciphertext, cipher);
     }
 
     /** The parameters that an update stands for; empty if it is malformed. */
-    Optional<Parameters> decode(byte[] update) {
+    public Optional<Parameters> decode(byte[] update) {
         try {
             return Optional.of(Recipes.updateFormat(terms).decodeUpdate(start, update));
         } catch (MalformedParameters e) {
@@ -57,7 +57,7 @@ record RoundStart(TaskTerms terms, Parameters base, Parameters start, BlobCipher
     }
 
     /** The model of a decided round: under a bounty the weighted steps (FIT-05), and otherwise the average. */
-    Parameters nextModel(TaskResult result, Function<Identity, Parameters> update) {
+    public Parameters nextModel(TaskResult result, Function<Identity, Parameters> update) {
         return result.report()
                 .flatMap(RoundReport::bounty)
                 .map(fit -> WeightedSteps.apply(terms.safeguardsOrNone().aggregation(), base, fit.weights(), update))

@@ -1,5 +1,6 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.engine.work.training.evaluation.Averages;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
@@ -19,7 +20,7 @@ import java.util.stream.IntStream;
  * Reads and averages the revealed updates of a task on owner-supplied data (WORK-29). An engine fetches each update once and keeps it
  * encoded: in memory if the round is small, otherwise in the work store.
  */
-record RoundUpdates(ParticipantContext context, ProcessId task, RoundStart round) {
+public record RoundUpdates(ParticipantContext context, ProcessId task, RoundStart round) {
     /** Limits both the updates that a round keeps in memory and those in transit. */
     static final long MAX_HEAP_BYTES = 32 << 20;
 
@@ -35,14 +36,14 @@ record RoundUpdates(ParticipantContext context, ProcessId task, RoundStart round
      * @param trainable whether it is small enough to be averaged (WORK-21)
      * @param encoded empty if it is in the work store
      */
-    record Fetched(boolean trainable, Optional<byte[]> encoded) {
+    public record Fetched(boolean trainable, Optional<byte[]> encoded) {
         long heapBytes() {
             return encoded.map(bytes -> bytes.length).orElse(0);
         }
     }
 
     /** The readable updates by solver (WORK-09). */
-    CompletionStage<Map<Identity, Fetched>> fetch(List<Update> updates) {
+    public CompletionStage<Map<Identity, Fetched>> fetch(List<Update> updates) {
         int streams = context.role() == Role.SOLVER ? MAX_SOLVER_FETCHES : MAX_FETCHES;
         int limit = (int) Math.max(1, Math.min(streams, MAX_HEAP_BYTES / round.updateBytes()));
         return Concurrently.each(
@@ -58,7 +59,7 @@ record RoundUpdates(ParticipantContext context, ProcessId task, RoundStart round
     }
 
     /** The average of these updates, summed in this order. Fails if one is unreadable. */
-    CompletionStage<Parameters> average(List<Update> updates) {
+    public CompletionStage<Parameters> average(List<Update> updates) {
         if (updates.isEmpty()) {
             return CompletableFuture.completedFuture(round.base());
         }

@@ -7,10 +7,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Runs asynchronous steps in sequence, so that only one model is in memory at a time. */
-final class Sequentially {
+public final class Sequentially {
     private Sequentially() {}
 
-    static <T, R> CompletionStage<List<R>> each(List<T> items, Function<T, CompletionStage<R>> step) {
+    public static <T, R> CompletionStage<List<R>> each(List<T> items, Function<T, CompletionStage<R>> step) {
         CompletionStage<List<R>> done = CompletableFuture.completedFuture(new ArrayList<>());
         for (T item : items) {
             done = done.thenCompose(results -> step.apply(item).thenApply(result -> {

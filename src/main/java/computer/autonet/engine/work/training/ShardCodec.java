@@ -2,8 +2,8 @@ package computer.autonet.engine.work.training;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.client.BlobCipher;
-import computer.autonet.client.ProjectCiphers;
+import computer.autonet.client.encryption.BlobCipher;
+import computer.autonet.client.encryption.ProjectCiphers;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelDefinition;
@@ -19,14 +19,14 @@ import java.util.Optional;
  * @param key the data key; empty if the data is public
  * @param local whether it reads the larger shards of a training on this machine (LEARN-17)
  */
-record ShardCodec(Optional<Salt> key, boolean local) {
+public record ShardCodec(Optional<Salt> key, boolean local) {
     static final ShardCodec PUBLIC = new ShardCodec(Optional.empty());
 
     ShardCodec(Optional<Salt> key) {
         this(key, false);
     }
 
-    static ShardCodec of(ProjectCiphers ciphers) {
+    public static ShardCodec of(ProjectCiphers ciphers) {
         return new ShardCodec(ciphers.data().key());
     }
 
@@ -42,7 +42,7 @@ record ShardCodec(Optional<Salt> key, boolean local) {
     }
 
     /** Empty if the blob cannot be decrypted or parsed, or if the model cannot use its examples. */
-    Optional<Examples> decode(byte[] blob, ModelDefinition model) {
+    public Optional<Examples> decode(byte[] blob, ModelDefinition model) {
         return examples(new BlobCipher(key).decrypt(blob), model);
     }
 
@@ -59,7 +59,7 @@ record ShardCodec(Optional<Salt> key, boolean local) {
                 .filter(examples -> examples.count() > 0 && model.accepts(examples));
     }
 
-    static Optional<byte[]> decrypt(Salt salt, byte[] ciphertext) {
+    public static Optional<byte[]> decrypt(Salt salt, byte[] ciphertext) {
         return Sealing.open(salt, ciphertext) instanceof Sealing.Opened.Plaintext plaintext
                 ? Optional.of(plaintext.bytes())
                 : Optional.empty();

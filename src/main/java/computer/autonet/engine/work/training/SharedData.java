@@ -8,7 +8,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.client.Readers;
+import computer.autonet.client.encryption.Readers;
 import computer.autonet.engine.work.training.SharedResults.SealedSet;
 import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.account.KeyUse;
@@ -19,7 +19,7 @@ import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.crypto.SaltShares;
 import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.project.Recipe;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.task.DataShare;
 import computer.autonet.protocol.task.TaskState;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ public final class SharedData {
     private final Memoizer<Sharing, Bytes> made = new Memoizer<>(1, shares -> 1);
     private final Memoizer<Hash, HybridKey> own = new Memoizer<>(1, key -> 1);
 
-    SharedData(ParticipantContext context) {
+    public SharedData(ParticipantContext context) {
         this.context = context;
     }
 
@@ -63,7 +63,7 @@ public final class SharedData {
     }
 
     /** What a solver shares, and the salt that sealed it. */
-    record Read(Examples examples, Salt salt) {}
+    public record Read(Examples examples, Salt salt) {}
 
     /**
      * Stores the sealed set, and a share of its salt for each seat.
@@ -108,7 +108,7 @@ public final class SharedData {
     }
 
     /** The run that a solver shared; nothing if not all seats can read it. */
-    CompletionStage<Optional<byte[]>> run(TaskState.Evidence evidence, Identity solver, Salt salt, long size) {
+    public CompletionStage<Optional<byte[]>> run(TaskState.Evidence evidence, Identity solver, Salt salt, long size) {
         return context.fetch(
                 Tables.at(evidence.data(), solver).run().orElseThrow(),
                 size,
@@ -129,7 +129,7 @@ public final class SharedData {
      * WORK-09: the data that a solver shared with this seat; nothing if not all seats can read it. What it has read before it
      * fetches again, so that it finds what other seats find and has it for them.
      */
-    CompletionStage<Optional<Read>> read(TaskState.Evidence evidence, DataShare share) {
+    public CompletionStage<Optional<Read>> read(TaskState.Evidence evidence, DataShare share) {
         Recipe form = evidence.terms().recipe();
         var shares = new Shares(share.keys(), List.copyOf(evidence.keys().values()));
         Hash registered = Tables.at(evidence.keys(), context.me());

@@ -1,9 +1,12 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.engine.work.training.evaluation.UpdateEvaluator;
+import computer.autonet.engine.work.training.replay.TrainingDigest;
+import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.ProjectCiphers;
+import computer.autonet.client.encryption.ProjectCiphers;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelDefinition;
@@ -53,7 +56,7 @@ public final class SharedResults {
      *
      * @param known models of the round before
      */
-    record Readable(ProcessId task, List<Identity> proposers, List<Identity> solvers, List<BlobId> known) {}
+    public record Readable(ProcessId task, List<Identity> proposers, List<Identity> solvers, List<BlobId> known) {}
 
     /** Committees and aggregators all read the same ones. */
     final Memoizer<SizedUpdate, Optional<Parameters>> updates =
@@ -63,13 +66,13 @@ public final class SharedResults {
     final Memoizer<SealedSet, Optional<Examples>> sets = new Memoizer<>(
             MOST_BYTES_OF_SETS, read -> read.map(Examples::memory).orElse(0L));
 
-    final Memoizer<Readable, UpdateEvaluator.Result> appraisals = new Memoizer<>(MOST_APPRAISALS, result -> 1);
+    public final Memoizer<Readable, UpdateEvaluator.Result> appraisals = new Memoizer<>(MOST_APPRAISALS, result -> 1);
 
     /** A shard of an owner's data, with everything that decoding it depends on. */
     record Shard(BlobId blob, ShardCodec codec, ModelDefinition model) {}
 
     /** One model on a project's validation shard. */
-    record Validated(ProcessId project, BlobId parameters) {}
+    public record Validated(ProcessId project, BlobId parameters) {}
 
     final Memoizer<Shard, Examples> shards = new Memoizer<>(MAX_SHARD_BYTES, Examples::memory);
 
@@ -80,22 +83,22 @@ public final class SharedResults {
     final Memoizer<ProcessId, DatasetSize> checkedDatasets = new Memoizer<>(MOST_APPRAISALS, size -> 1);
 
     /** @param repeat 0 for the first timing of this project's model */
-    record TimingRun(ProcessId project, int repeat) {}
+    public record TimingRun(ProcessId project, int repeat) {}
 
-    record Timing(Duration time, long measuredAtMillis) {}
+    public record Timing(Duration time, long measuredAtMillis) {}
 
-    final Memoizer<TimingRun, Timing> stepTimes = new Memoizer<>(MAX_TASKS, time -> 1);
-    final Memoizer<TimingRun, Timing> exampleTimes = new Memoizer<>(MAX_TASKS, time -> 1);
+    public final Memoizer<TimingRun, Timing> stepTimes = new Memoizer<>(MAX_TASKS, time -> 1);
+    public final Memoizer<TimingRun, Timing> exampleTimes = new Memoizer<>(MAX_TASKS, time -> 1);
 
     /** One round's average is the next round's base, so it is measured once. */
-    final Memoizer<Validated, Trainer.Measured> validations =
+    public final Memoizer<Validated, Trainer.Measured> validations =
             new Memoizer<>(2L * EncodedExamples.MAX_COUNT, measured -> measured.losses().length);
 
-    record Slot(ProcessId task, Identity member) {}
+    public record Slot(ProcessId task, Identity member) {}
 
     record Average(ProcessId task, List<Identity> solvers) {}
 
-    record Training(TrainingPlan plan, BlobId start, BlobId examples) {}
+    public record Training(TrainingPlan plan, BlobId start, BlobId examples) {}
 
     record Download(BlobId blob, long maxBytes) {}
 
@@ -107,17 +110,17 @@ public final class SharedResults {
     final Memoizer<Average, Parameters> averages =
             new Memoizer<>(MOST_PARAMETERS / 2, model -> Math.max(MIN_WEIGHT, model.count()));
 
-    final Memoizer<Training, TrainingDigest> trainings =
+    public final Memoizer<Training, TrainingDigest> trainings =
             new Memoizer<>(MOST_PARAMETERS, digest -> Math.max(MIN_WEIGHT, digest.losses().length));
 
     /** The tasks that count of each proposer's set. An unreadable set is not kept, because it may turn up. */
-    final Memoizer<Slot, Optional<List<HiddenTasks.Measured>>> hiddenTasks =
+    public final Memoizer<Slot, Optional<List<HiddenTasks.Measured>>> hiddenTasks =
             new Memoizer<>(MOST_APPRAISALS, set -> set.isPresent() ? 1 : 0);
 
     /** One model on a round's hidden tasks. */
-    record Answered(ProcessId task, BlobId parameters, BlobId tasks) {}
+    public record Answered(ProcessId task, BlobId parameters, BlobId tasks) {}
 
-    final Memoizer<Answered, Double> hiddenRewards = new Memoizer<>(MOST_APPRAISALS, reward -> 1);
+    public final Memoizer<Answered, Double> hiddenRewards = new Memoizer<>(MOST_APPRAISALS, reward -> 1);
 
     final Memoizer<ProcessId, TaskTerms> terms = new Memoizer<>(MAX_TASKS, task -> 1);
 
@@ -139,7 +142,7 @@ public final class SharedResults {
     private @Nullable SharedResults onCpu;
 
     /** Separate caches for an engine with a device, which hold only what the CPU has computed (DEVICE-04). */
-    synchronized SharedResults onCpu() {
+    public synchronized SharedResults onCpu() {
         if (onCpu == null) {
             onCpu = new SharedResults();
             onCpu.localShards = localShards;

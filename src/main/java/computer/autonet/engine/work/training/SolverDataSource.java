@@ -1,5 +1,9 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.engine.work.training.evaluation.Measurement;
+import computer.autonet.engine.work.training.timing.DatasetSize;
+import computer.autonet.engine.work.training.replay.CpuConfirmation;
+import computer.autonet.engine.work.training.evaluation.Averages;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -23,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Each solver trains on its own data. */
-abstract sealed class SolverDataSource extends TrainingSource permits PledgedDataSource, PrivateDataSource {
+public abstract sealed class SolverDataSource extends TrainingSource permits PledgedDataSource, PrivateDataSource {
     @Override
     public CompletionStage<DatasetSize> prefetch(
             ParticipantContext context, ProjectState.Founded project, Optional<Examples> localData) {
@@ -38,7 +42,7 @@ abstract sealed class SolverDataSource extends TrainingSource permits PledgedDat
     }
 
     /** WORK-25. A seat does not know the solvers' data yet, so it assumes that no example is drawn twice. */
-    static DatasetSize size(TrainingPlan plan, Optional<Examples> localData) {
+    public static DatasetSize size(TrainingPlan plan, Optional<Examples> localData) {
         double drawn = (double) plan.steps() * plan.batch();
         return localData
                 .filter(own -> own instanceof EncodedExamples encoded

@@ -1,5 +1,8 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.engine.work.training.replay.TrainingReplay;
+import computer.autonet.engine.work.training.replay.PublishedRound;
+import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
@@ -14,7 +17,7 @@ import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.DataShare;
 import computer.autonet.protocol.task.TaskState;
@@ -32,12 +35,12 @@ import java.util.function.Supplier;
 public abstract sealed class TrainingSource permits OwnerDataSource, SolverDataSource {
     /** Computes one coordinator's votes, and keeps its caches between rounds. */
     @FunctionalInterface
-    interface SeatVoter {
+    public interface SeatVoter {
         CompletionStage<Vote> vote(ProcessId task, TaskState.Evidence evidence, boolean onAppeal);
     }
 
     /** The examples in training order, and the key of the opened trace if there is one. */
-    record AuditData(Examples examples, Supplier<Salt> runKey) {}
+    public record AuditData(Examples examples, Supplier<Salt> runKey) {}
 
     public static TrainingSource of(ProjectTerms terms) {
         return RoundPolicies.select(
@@ -47,7 +50,7 @@ public abstract sealed class TrainingSource permits OwnerDataSource, SolverDataS
                 () -> terms.bounty().isPresent() ? new BountySource() : new PrivateDataSource());
     }
 
-    static TrainingSource of(TaskTerms terms) {
+    public static TrainingSource of(TaskTerms terms) {
         return RoundPolicies.select(
                 terms,
                 OwnerDataSource::new,
@@ -123,25 +126,25 @@ public abstract sealed class TrainingSource permits OwnerDataSource, SolverDataS
     }
 
     /** Whether solvers and coordinators need time to fit weights on the held-out set (FIT-11). */
-    boolean fitsWeights() {
+    public boolean fitsWeights() {
         return false;
     }
 
     /** Whether seats score each update on proposers' held-out sets (SCORE-03). */
-    boolean scoresUpdates() {
+    public boolean scoresUpdates() {
         return false;
     }
 
     /** Puts received examples in the order in which their solver had them. */
-    abstract Examples replayOrder(Examples examples);
+    public abstract Examples replayOrder(Examples examples);
 
     /** Replaces a failed training by its agreed outcome, if there is one. */
-    CompletionStage<Trainer.Trained> recover(Parameters base, CompletionStage<Trainer.Trained> training) {
+    public CompletionStage<Trainer.Trained> recover(Parameters base, CompletionStage<Trainer.Trained> training) {
         return training;
     }
 
     /** Whether a solver committed to the outcome that {@link #recover} gives. */
-    boolean claimsDivergence(TrainingReplay.Claim claim, TaskTerms terms, Parameters start) {
+    public boolean claimsDivergence(TrainingReplay.Claim claim, TaskTerms terms, Parameters start) {
         return false;
     }
 
@@ -159,7 +162,7 @@ public abstract sealed class TrainingSource permits OwnerDataSource, SolverDataS
     }
 
     /** WORK-10: the model that a job's updates give. */
-    abstract CompletionStage<Parameters> average(
+    public abstract CompletionStage<Parameters> average(
             ParticipantContext context, ProjectState.Founded project, AggregationTerms job);
 
     /**
@@ -176,10 +179,10 @@ public abstract sealed class TrainingSource permits OwnerDataSource, SolverDataS
     abstract SeatVoter voter(ParticipantContext context);
 
     /** WORK-24: throws DATA_PRIVATE if an outsider could not replay the task's updates. */
-    void requireReplayable(TaskTerms terms) {}
+    public void requireReplayable(TaskTerms terms) {}
 
     /** CHAL-04: applies {@code use} to an update's data, or {@code fault} to the finding that its absence leads to. Blocks. */
-    abstract <T> T withAuditData(
+    public abstract <T> T withAuditData(
             PublishedRound round,
             Update update,
             Optional<DataShare> share,
@@ -192,11 +195,11 @@ public abstract sealed class TrainingSource permits OwnerDataSource, SolverDataS
      *
      * @param seatKeys the hash of the encryption key of each seat that accepted the update
      */
-    Optional<Hash> keyToDisclose(PublishedRound round, DataShare share, List<Hash> seatKeys) {
+    public Optional<Hash> keyToDisclose(PublishedRound round, DataShare share, List<Hash> seatKeys) {
         return Optional.empty();
     }
 
-    static RefusedException encrypted(String readers) {
+    public static RefusedException encrypted(String readers) {
         return new RefusedException(
                 "DATA_ENCRYPTED", "the training data is encrypted to " + readers, "name one of them with --as");
     }

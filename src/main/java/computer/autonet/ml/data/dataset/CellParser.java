@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.advice.IdentifierCheck;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.column.CategoryHash;
 import computer.autonet.ml.data.column.CellInterpreter;

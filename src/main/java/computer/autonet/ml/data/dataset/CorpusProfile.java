@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.encode.ExampleLength;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.CorpusFile;
@@ -15,7 +16,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 
 /** Checks a whole corpus and counts its content, which needs no model. */
-final class CorpusProfile implements CorpusFile.Visitor {
+public final class CorpusProfile implements CorpusFile.Visitor {
     private static final int TEXT_TOKENS = 64;
 
     /** Keys can be data, and so have no bound of their own. */
@@ -61,7 +62,7 @@ final class CorpusProfile implements CorpusFile.Visitor {
     }
 
     /** The ratings of the records that are not learned. */
-    Set<ReplyRating> leftOut() {
+    public Set<ReplyRating> leftOut() {
         return leftOut;
     }
 
@@ -70,7 +71,7 @@ final class CorpusProfile implements CorpusFile.Visitor {
         return prefersPairs;
     }
 
-    boolean hasPairs() {
+    public boolean hasPairs() {
         return pairs.count() > 0;
     }
 
@@ -170,7 +171,7 @@ final class CorpusProfile implements CorpusFile.Visitor {
     }
 
     /** Whether it has chats or pairs, which should be read whole. */
-    boolean hasChats() {
+    public boolean hasChats() {
         return chats > 0 || hasPairs();
     }
 
@@ -184,7 +185,7 @@ final class CorpusProfile implements CorpusFile.Visitor {
         return summary(defaultMaxTokens(), "the model's limit of tokens");
     }
 
-    DataSummary summary(int maxTokens) {
+    public DataSummary summary(int maxTokens) {
         return summary(maxTokens, maxTokens + " tokens");
     }
 

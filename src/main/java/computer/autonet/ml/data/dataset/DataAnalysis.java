@@ -1,5 +1,8 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.encode.TableSource;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.ExampleSource;
 import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
 import computer.autonet.port.training.ExampleSchema;
 import java.nio.file.Path;
@@ -8,21 +11,21 @@ import java.util.Map;
 
 /** Training data together with the preprocessing by which it will be encoded. */
 public final class DataAnalysis {
-    final Path path;
-    final ExampleSource source;
+    public final Path path;
+    public final ExampleSource source;
 
     /** For a new model, the columns that have more values than codes, with those values by frequency. */
-    final Map<String, List<Occurrence>> cutCategories;
+    public final Map<String, List<Occurrence>> cutCategories;
 
     private final Map<String, byte[]> files;
     private final Preprocessing preprocessing;
     private final DataSummary summary;
 
-    DataAnalysis(Path path, ExampleSource source, Map<String, byte[]> files, DataSummary summary) {
+    public DataAnalysis(Path path, ExampleSource source, Map<String, byte[]> files, DataSummary summary) {
         this(path, source, files, summary, Map.of());
     }
 
-    DataAnalysis(
+    public DataAnalysis(
             Path path,
             ExampleSource source,
             Map<String, byte[]> files,
@@ -37,7 +40,7 @@ public final class DataAnalysis {
     }
 
     /** The same table with another encoding of its columns. */
-    DataAnalysis with(Preprocessing other, DataSummary described) {
+    public DataAnalysis with(Preprocessing other, DataSummary described) {
         TableSource table = ((TableSource) source).with(other);
         return new DataAnalysis(path, table, table.files(), described);
     }

@@ -1,5 +1,29 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.split.WeightedRecords;
+import computer.autonet.ml.data.dataset.encode.TreeEncoding;
+import computer.autonet.ml.data.dataset.split.TimeSplit;
+import computer.autonet.ml.data.dataset.split.TimeOrder;
+import computer.autonet.ml.data.dataset.encode.TableSource;
+import computer.autonet.ml.data.dataset.split.SplitRule;
+import computer.autonet.ml.data.dataset.advice.SplitProbe;
+import computer.autonet.ml.data.dataset.split.SplitOptions;
+import computer.autonet.ml.data.dataset.split.SplitLayout;
+import computer.autonet.ml.data.dataset.split.SplitChoice;
+import computer.autonet.ml.data.dataset.split.SetSizes;
+import computer.autonet.ml.data.dataset.split.SeededShuffle;
+import computer.autonet.ml.data.dataset.advice.ScoreCaveat;
+import computer.autonet.ml.data.dataset.advice.RecordLayout;
+import computer.autonet.ml.data.dataset.encode.RecordEncoder;
+import computer.autonet.ml.data.dataset.encode.RawExample;
+import computer.autonet.ml.data.dataset.split.RandomSplit;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.data.dataset.advice.LeakAdvice;
+import computer.autonet.ml.data.dataset.advice.LabelAdvice;
+import computer.autonet.ml.data.dataset.split.GroupTimeSplit;
+import computer.autonet.ml.data.dataset.split.GroupSplit;
+import computer.autonet.ml.data.dataset.split.FlatteringSplit;
+import computer.autonet.ml.data.dataset.split.DataSplitter;
 import computer.autonet.ml.data.DataDigest;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
@@ -8,8 +32,8 @@ import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.ScratchFolder;
-import computer.autonet.ml.data.hub.PretrainedBackbone;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.ml.hub.PretrainedBackbone;
+import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.port.training.EncodedExamples;
@@ -37,7 +61,7 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
     private static final int MAX_VALIDATION = 2_000;
     private static final String KEEP_SPLIT = "if you will predict for the same groups and period, add --split random";
 
-    final SourceOpener sources;
+    public final SourceOpener sources;
     private final ScratchFolder scratch;
     private final DataNotes progress;
 

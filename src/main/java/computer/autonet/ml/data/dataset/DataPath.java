@@ -17,7 +17,7 @@ import java.nio.file.Path;
  *
  * @param name what messages call it
  */
-record DataPath(Path file, String name) {
+public record DataPath(Path file, String name) {
     private static final int MAX_PIPED_BYTES = 256 << 20;
 
     /** Copies a pipe, or standard input for {@code -}, to {@code scratch}, and unpacks an archive there. */

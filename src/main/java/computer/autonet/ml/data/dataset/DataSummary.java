@@ -30,7 +30,7 @@ public record DataSummary(String overview, List<ColumnUse> columns, String conte
         return new ColumnUse(name, "label", labels.size() + " classes: " + firstFew(labels));
     }
 
-    static String firstFew(List<String> values) {
+    public static String firstFew(List<String> values) {
         return Cells.list(values.stream().limit(4).toList()) + (values.size() > 4 ? ", ..." : "");
     }
 
@@ -40,7 +40,7 @@ public record DataSummary(String overview, List<ColumnUse> columns, String conte
     }
 
     /** Appends to the details of some columns, given by their keys. */
-    DataSummary withRemarks(Map<String, String> remarks) {
+    public DataSummary withRemarks(Map<String, String> remarks) {
         return new DataSummary(
                 overview,
                 columns.stream()

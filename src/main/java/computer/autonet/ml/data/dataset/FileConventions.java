@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * Decides the decimal mark and the date order of each column of a file: the user's option, else what the file proves, else the
  * model's convention. A file in the model's conventions proves nothing else, so its rows do not affect each other.
  */
-final class FileConventions {
+public final class FileConventions {
     private final TableProfile profile;
     private final Map<Integer, ColumnFormat> learned;
     private final ReadOptions options;
@@ -36,7 +36,7 @@ final class FileConventions {
     private final Set<DateOrder> evidentOrders = new HashSet<>();
 
     /** For the training data of a new model. */
-    FileConventions(TableProfile profile, ReadOptions options, Consumer<String> progress) {
+    public FileConventions(TableProfile profile, ReadOptions options, Consumer<String> progress) {
         this(
                 profile,
                 Map.of(),
@@ -52,7 +52,7 @@ final class FileConventions {
      * @param learned the model's formats, by the file's column
      * @param numeric the columns that are evidence for others
      */
-    FileConventions(
+    public FileConventions(
             TableProfile profile,
             Map<Integer, ColumnFormat> learned,
             Predicate<Integer> numeric,
@@ -92,7 +92,7 @@ final class FileConventions {
     }
 
     /** Empty if nothing shows it. */
-    Optional<DecimalMark> mark(int index) {
+    public Optional<DecimalMark> mark(int index) {
         if (profile.table().isRowByRow()) {
             return options.decimal().or(() -> learnedMark(index)).or(() -> Optional.of(DecimalMark.POINT));
         }
@@ -107,7 +107,7 @@ final class FileConventions {
     }
 
     /** The format of a column of training data that holds dates, or else numbers. */
-    ColumnFormat infer(int index, boolean date, List<String> missingWords) {
+    public ColumnFormat infer(int index, boolean date, List<String> missingWords) {
         ColumnProfile column = profile.column(index);
         var dates = date
                 ? new ColumnFormat.Dates(
@@ -139,7 +139,7 @@ final class FileConventions {
     }
 
     /** A format for numbers or dates with this file's convention. Throws if a cell needs one and nothing decides it. */
-    ColumnFormat apply(int index, ColumnFormat format) {
+    public ColumnFormat apply(int index, ColumnFormat format) {
         if (profile.table().isRowByRow()) {
             return stated(index, format);
         }

@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.text.TextTokenizer;

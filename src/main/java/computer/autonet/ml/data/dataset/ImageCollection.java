@@ -1,5 +1,8 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.encode.RawExample;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.ExampleSource;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;

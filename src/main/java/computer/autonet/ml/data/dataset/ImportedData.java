@@ -1,5 +1,8 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.split.SpooledSets;
+import computer.autonet.ml.data.dataset.advice.ScoreCaveat;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.base.BlobId;
 import computer.autonet.port.training.EncodedExamples;
 import java.util.List;

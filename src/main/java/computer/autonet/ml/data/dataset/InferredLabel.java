@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.advice.RareLabels;
+import computer.autonet.ml.data.dataset.advice.LabelAdvice;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.ReaderRevision;
@@ -10,9 +12,9 @@ import computer.autonet.ml.data.column.ColumnValues;
 import computer.autonet.ml.data.column.NumberFit;
 import computer.autonet.ml.data.column.ValueAdjustment;
 import computer.autonet.ml.data.dataset.DataSummary.ColumnUse;
-import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
-import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
-import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.ClassTarget;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.NumberTarget;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.TargetEncoding;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.port.training.Distribution;
 import java.util.function.Consumer;
@@ -23,7 +25,7 @@ import java.util.stream.Collectors;
  *
  * @param missing the number of rows without a label
  */
-record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUse use, long missing) {
+public record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUse use, long missing) {
     static InferredLabel of(
             TableFile table, TrainingColumn column, ReadOptions options, TextUse textUse, Consumer<String> progress) {
         ColumnValues values = column.values;

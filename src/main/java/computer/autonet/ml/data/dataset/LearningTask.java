@@ -18,7 +18,7 @@ public enum LearningTask {
     TAGS;
 
     /** Whether it asks for counts, amounts or tags, and a model with this target learned something else. */
-    boolean contradicts(ExampleSchema.Target target) {
+    public boolean contradicts(ExampleSchema.Target target) {
         Distribution learned =
                 target instanceof ExampleSchema.Regression number ? number.distribution() : Distribution.NORMAL;
         return switch (this) {

@@ -1,13 +1,16 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.split.SplitOptions;
+import computer.autonet.ml.data.dataset.split.SetSizes;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ScratchFolder;
-import computer.autonet.ml.data.dataset.Preprocessing.CorpusInput;
-import computer.autonet.ml.data.dataset.Preprocessing.TextInput;
-import computer.autonet.ml.data.hub.ModelHub;
-import computer.autonet.ml.data.hub.PretrainedBackbone;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
-import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.CorpusInput;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.TextInput;
+import computer.autonet.ml.hub.ModelHub;
+import computer.autonet.ml.hub.PretrainedBackbone;
+import computer.autonet.ml.hub.PretrainedDecoder;
+import computer.autonet.ml.hub.PretrainedModel;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;

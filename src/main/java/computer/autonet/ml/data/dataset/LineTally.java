@@ -5,13 +5,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Counts findings in a file, and remembers the first lines on which they occur. */
-final class LineTally {
+public final class LineTally {
     private static final int NAMED = 5;
 
     private final TreeSet<Long> first = new TreeSet<>();
     private long count;
 
-    void add(long line) {
+    public void add(long line) {
         count++;
         first.add(line);
         if (first.size() > NAMED + 1) {
@@ -19,19 +19,19 @@ final class LineTally {
         }
     }
 
-    long count() {
+    public long count() {
         return count;
     }
 
     /** Such as {@code line 7} or {@code lines 2, 3, 5, 8, 13, ...}. */
-    String lines() {
+    public String lines() {
         return (first.size() == 1 ? "line " : "lines ")
                 + first.stream().limit(NAMED).map(String::valueOf).collect(Collectors.joining(", "))
                 + (first.size() > NAMED ? ", ..." : "");
     }
 
     /** Such as {@code 2 of 1,000 texts (lines 4, 9)}. */
-    String outOf(long total, String noun) {
+    public String outOf(long total, String noun) {
         return String.format(Locale.ROOT, "%,d of %,d %s (%s)", count, total, noun, lines());
     }
 }

@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.encode.TableSource;
+import computer.autonet.ml.data.dataset.encode.ExampleSource;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableFile;

@@ -144,7 +144,7 @@ public record ReadOptions(
     }
 
     /** See {@link FileOptions#legacy}. */
-    boolean legacy() {
+    public boolean legacy() {
         return fileOptions.legacy();
     }
 
@@ -182,12 +182,12 @@ public record ReadOptions(
         return file(path, ScratchFolder.nameOf(path), notes);
     }
 
-    DataFile file(Path path, String name, Consumer<String> notes) {
+    public DataFile file(Path path, String name, Consumer<String> notes) {
         return new DataFile(path, name, fileOptions, notes);
     }
 
     /** Every column that these options name. */
-    List<String> columns() {
+    public List<String> columns() {
         return Stream.of(label.stream(), text.stream(), ignored.stream(), categorical.stream(), numeric.stream())
                 .flatMap(names -> names)
                 .toList();

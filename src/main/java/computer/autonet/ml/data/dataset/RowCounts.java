@@ -10,23 +10,23 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /** Accounts for every row of a table: used, without a label, or skipped by its reader. */
-final class RowCounts {
+public final class RowCounts {
     private final LineTally unlabelled = new LineTally();
     private final CellTally markers = new CellTally();
     private long used;
 
-    void use() {
+    public void use() {
         used++;
     }
 
-    void leaveOut(TableRow row, int label) {
+    public void leaveOut(TableRow row, int label) {
         unlabelled.add(row.line());
         if (!row.cell(label).isEmpty()) {
             markers.add(row.line(), row.cell(label));
         }
     }
 
-    long used() {
+    public long used() {
         return used;
     }
 
@@ -35,7 +35,7 @@ final class RowCounts {
     }
 
     /** One phrase for each cause. */
-    List<String> leftOut(TableFile table) {
+    public List<String> leftOut(TableFile table) {
         List<String> causes = new ArrayList<>();
         if (unlabelled.count() > 0) {
             causes.add(unlabelled.count() + " more without a label left out (" + unlabelled.lines() + ")"
@@ -45,7 +45,7 @@ final class RowCounts {
         return causes;
     }
 
-    DataSummary summary(TableFile table, List<DataSummary.ColumnUse> columns) {
+    public DataSummary summary(TableFile table, List<DataSummary.ColumnUse> columns) {
         return new DataSummary(summary(table), columns, contents(table));
     }
 
@@ -60,7 +60,7 @@ final class RowCounts {
         return parts.toString();
     }
 
-    String summary(TableFile table) {
+    public String summary(TableFile table) {
         return String.format(Locale.ROOT, "%,d rows (%s)", used, table.format())
                 + leftOut(table).stream().map(cause -> "; " + cause).collect(Collectors.joining());
     }

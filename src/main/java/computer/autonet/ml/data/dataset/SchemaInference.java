@@ -1,5 +1,11 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.encode.TagColumn;
+import computer.autonet.ml.data.dataset.encode.TableSource;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.data.dataset.advice.IdentifierCheck;
+import computer.autonet.ml.data.dataset.encode.FormattedCells;
+import computer.autonet.ml.data.dataset.encode.CellReaders;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataLimits;
@@ -11,12 +17,12 @@ import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
 import computer.autonet.ml.data.column.NumberFit;
 import computer.autonet.ml.data.column.RunningNumbers;
 import computer.autonet.ml.data.dataset.DataSummary.ColumnUse;
-import computer.autonet.ml.data.dataset.Preprocessing.CategoricalColumn;
-import computer.autonet.ml.data.dataset.Preprocessing.InputEncoding;
-import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
-import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
-import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
-import computer.autonet.ml.data.dataset.Preprocessing.TextInput;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.CategoricalColumn;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.InputEncoding;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.NumericColumn;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.TableInput;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.TargetEncoding;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.TextInput;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
@@ -39,8 +45,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides the task and the use of each column of a table (DATA-08). */
-final class SchemaInference {
-    static final int MAX_CATEGORIES = 255;
+public final class SchemaInference {
+    public static final int MAX_CATEGORIES = 255;
     private static final String TO_USE = " (name it in --numeric to use it)";
     private static final String IDENTIFIES = "seems to identify people";
 

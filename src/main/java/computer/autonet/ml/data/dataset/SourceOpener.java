@@ -1,17 +1,26 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.split.WeightedRecords;
+import computer.autonet.ml.data.dataset.encode.WeightColumn;
+import computer.autonet.ml.data.dataset.encode.TextEncoder;
+import computer.autonet.ml.data.dataset.encode.TagColumn;
+import computer.autonet.ml.data.dataset.encode.TableSource;
+import computer.autonet.ml.data.dataset.split.SplitOptions;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.ExampleSource;
+import computer.autonet.ml.data.dataset.encode.ExampleLength;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.ScratchFolder;
-import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
-import computer.autonet.ml.data.dataset.Preprocessing.ImageInput;
-import computer.autonet.ml.data.dataset.Preprocessing.TextInput;
-import computer.autonet.ml.data.hub.ModelHub;
-import computer.autonet.ml.data.hub.PretrainedBackbone;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
-import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.ClassTarget;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.ImageInput;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.TextInput;
+import computer.autonet.ml.hub.ModelHub;
+import computer.autonet.ml.hub.PretrainedBackbone;
+import computer.autonet.ml.hub.PretrainedDecoder;
+import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.image.SplitFolders;
 import computer.autonet.ml.data.table.Cells;
@@ -30,9 +39,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Tells tables from images, and opens either with a new or an existing preprocessing. */
-final class SourceOpener {
+public final class SourceOpener {
     /** Why data is opened for an existing model. */
-    enum Purpose {
+    public enum Purpose {
         TRAINING,
         /** Training of another's model, for which {@link KnownClasses} leaves out the classes that it lacks. */
         CONTRIBUTING,
@@ -104,7 +113,7 @@ final class SourceOpener {
         return splitting;
     }
 
-    DataPath resolve(Path path) {
+    public DataPath resolve(Path path) {
         return resolver.apply(path);
     }
 

@@ -19,13 +19,13 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** One pass over a table: the statistics of its columns. */
-final class TableProfile {
+public final class TableProfile {
     private static final long MAX_CATEGORY_BYTES = 128 << 20;
 
     private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum):?");
 
     /** The label column, and which rows have a label. Other rows count only in that column. */
-    record Labelled(int index, Predicate<TableRow> rows) {}
+    public record Labelled(int index, Predicate<TableRow> rows) {}
 
     private final TableFile table;
     private final SortedMap<Integer, ColumnProfile> columns = new TreeMap<>();
@@ -37,7 +37,7 @@ final class TableProfile {
     private long lastLine;
 
     /** Reads the table, and profiles the {@code wanted} columns. */
-    TableProfile(
+    public TableProfile(
             TableFile table,
             Collection<Integer> wanted,
             Optional<Labelled> label,
@@ -103,7 +103,7 @@ final class TableProfile {
         return columns.keySet();
     }
 
-    ColumnProfile column(int index) {
+    public ColumnProfile column(int index) {
         return Objects.requireNonNull(columns.get(index));
     }
 
@@ -115,7 +115,7 @@ final class TableProfile {
                         .anyMatch(column -> column.looksNumeric() && column.usesMarker(marker)));
     }
 
-    TotalRows totals() {
+    public TotalRows totals() {
         return totals;
     }
 

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Finds subtotals and totals: rows with a word such as {@code Total}, whose numbers summarize the rows above them (DATA-08). */
-final class TotalRows {
+public final class TotalRows {
     private static final int MAX_CHARS = 80;
     private static final String TOTALS =
             "(?:grand |sub[- ]?|sous[- ])?tota(?:ls?|le|al|ux)|(?:zwischen|gesamt)?summe|(?:ins)?gesamt|(?:teil|gesamt)?ergebnis|итого|всего|[小合总總総集][计計]|汇总";
@@ -121,7 +121,7 @@ final class TotalRows {
     }
 
     /** Makes later passes over the table skip its totals, and returns whether it has any. */
-    boolean leaveOut(Consumer<String> progress) {
+    public boolean leaveOut(Consumer<String> progress) {
         if (table.isRowByRow()) {
             return leaveOutByWord(progress);
         }
@@ -162,7 +162,7 @@ final class TotalRows {
     }
 
     /** For new data, in which every row gets a prediction. */
-    void pointOut(Consumer<String> progress) {
+    public void pointOut(Consumer<String> progress) {
         find().forEach((marker, rows) -> {
             if (rows.areTotals()) {
                 report(marker, rows.clear, "predicted and scored like the others", progress);

@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** One column of training data, which becomes numbers or categories. Labels and features share these steps. */
-final class TrainingColumn {
+public final class TrainingColumn {
     /** Up to this many distinct values, whole numbers in a label are classes, and strings in a feature are never identifiers. */
-    static final int FEW_VALUES = 20;
+    public static final int FEW_VALUES = 20;
 
     final int index;
     final String name;
@@ -65,7 +65,7 @@ final class TrainingColumn {
         return place(table, index);
     }
 
-    static String place(TableFile table, int index) {
+    public static String place(TableFile table, int index) {
         return table.name() + ", column " + (index + 1) + " ("
                 + Cells.quote(table.columns().get(index)) + ")";
     }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Leaves out rows that would otherwise stop a federation's member, because stopping would tell the others about them (FEDL-12). */
-final class UnusableRows {
+public final class UnusableRows {
     private UnusableRows() {}
 
     /** Later passes skip each row for which {@code read} throws a {@link DataException}. The first gets a warning. */
@@ -32,7 +32,7 @@ final class UnusableRows {
     }
 
     /** The same for any failure. It tries all rows at once, so {@code read} need not work afterwards. */
-    static void leaveOutFailing(TableFile table, Function<TableRow, ?> read, Consumer<String> progress) {
+    public static void leaveOutFailing(TableFile table, Function<TableRow, ?> read, Consumer<String> progress) {
         Set<Hash> failed = new HashSet<>();
         table.forEach("checking", row -> {
             try {

@@ -2,8 +2,8 @@ package computer.autonet.ml.data.tasks;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.dataset.ImportedData;
-import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.llama.DecoderShape;
 import computer.autonet.ml.model.llama.LlamaFamily;

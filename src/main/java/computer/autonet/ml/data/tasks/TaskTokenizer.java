@@ -1,7 +1,7 @@
 package computer.autonet.ml.data.tasks;
 
 import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.model.llama.grpo.TokenTable;
 import computer.autonet.port.language.ChatTurn;

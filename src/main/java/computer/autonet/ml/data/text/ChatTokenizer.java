@@ -5,7 +5,7 @@ import static computer.autonet.support.JsonMappers.JSON;
 import ai.djl.huggingface.tokenizers.HuggingFaceTokenizer;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.template.ChatTemplate;
+import computer.autonet.ml.template.ChatTemplate;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GenerationException;
 import computer.autonet.port.language.ToolChat;

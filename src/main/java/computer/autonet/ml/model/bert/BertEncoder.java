@@ -1,7 +1,7 @@
 package computer.autonet.ml.model.bert;
 
 import computer.autonet.ml.model.PackedSequences;
-import computer.autonet.ml.tensor.EncoderStack;
+import computer.autonet.ml.tensor.cpu.EncoderStack;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
 import java.util.List;

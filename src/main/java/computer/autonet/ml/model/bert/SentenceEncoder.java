@@ -5,7 +5,7 @@ import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
-import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;

@@ -1,9 +1,9 @@
 package computer.autonet.ml.model.bert;
 
 import computer.autonet.ml.model.NeuralNetwork;
-import computer.autonet.ml.tensor.CpuOps;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.Ops;
-import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.IntSummaryStatistics;

@@ -2,7 +2,7 @@ package computer.autonet.ml.model.llama;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
-import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.file.DerivedFile;
 import computer.autonet.port.training.BlobRef;

@@ -2,7 +2,7 @@ package computer.autonet.ml.model.llama;
 
 import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.ml.weights.StoredTensor;
 import computer.autonet.port.training.BlobRef;

@@ -1,7 +1,7 @@
 package computer.autonet.ml.model.llama;
 
 import computer.autonet.ml.model.ModelSettings;
-import computer.autonet.ml.tensor.CachedAttention;
+import computer.autonet.ml.tensor.cpu.CachedAttention;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.KeyValueCache;
 import computer.autonet.ml.tensor.Ops;

@@ -1,6 +1,6 @@
 package computer.autonet.ml.model.llama;
 
-import computer.autonet.ml.tensor.WeightFormat;
+import computer.autonet.ml.tensor.quantized.WeightFormat;
 import computer.autonet.port.training.Quantization;
 import java.util.Optional;
 

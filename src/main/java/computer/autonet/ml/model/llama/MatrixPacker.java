@@ -2,8 +2,8 @@ package computer.autonet.ml.model.llama;
 
 import computer.autonet.ml.tensor.FrozenBlocks;
 import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.ParallelLoop;
-import computer.autonet.ml.tensor.WeightFormat;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
+import computer.autonet.ml.tensor.quantized.WeightFormat;
 import computer.autonet.port.file.DerivedFile;
 import java.util.List;
 import java.util.Map;

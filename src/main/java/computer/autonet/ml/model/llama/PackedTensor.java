@@ -1,7 +1,7 @@
 package computer.autonet.ml.model.llama;
 
 import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.WeightFormat;
+import computer.autonet.ml.tensor.quantized.WeightFormat;
 import computer.autonet.ml.weights.StoredTensor;
 import computer.autonet.port.training.Quantization;
 import java.nio.ByteBuffer;

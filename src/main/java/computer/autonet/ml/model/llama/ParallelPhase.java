@@ -1,6 +1,6 @@
 package computer.autonet.ml.model.llama;
 
-import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.support.ProgressMeter;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;

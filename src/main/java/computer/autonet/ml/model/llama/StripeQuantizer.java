@@ -3,7 +3,7 @@ package computer.autonet.ml.model.llama;
 import static computer.autonet.ml.model.llama.PackedTensor.BLOCK_ROWS;
 
 import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.ml.weights.StoredTensor;
 import java.nio.ByteBuffer;
 import java.util.Map;

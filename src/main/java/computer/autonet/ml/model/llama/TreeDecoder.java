@@ -1,10 +1,10 @@
 package computer.autonet.ml.model.llama;
 
 import computer.autonet.ml.model.ParameterLayout;
-import computer.autonet.ml.tensor.CpuOps;
-import computer.autonet.ml.tensor.CpuTensor;
-import computer.autonet.ml.tensor.TokenDistributions;
-import computer.autonet.ml.tensor.TreeAttention;
+import computer.autonet.ml.tensor.cpu.CpuOps;
+import computer.autonet.ml.tensor.cpu.CpuTensor;
+import computer.autonet.ml.tensor.cpu.TokenDistributions;
+import computer.autonet.ml.tensor.cpu.TreeAttention;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package computer.autonet.ml.model.onnx;
 
-import computer.autonet.ml.tensor.CpuOps;
-import computer.autonet.ml.tensor.CpuTensor;
+import computer.autonet.ml.tensor.cpu.CpuOps;
+import computer.autonet.ml.tensor.cpu.CpuTensor;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
 import java.util.ArrayDeque;

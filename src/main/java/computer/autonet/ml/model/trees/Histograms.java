@@ -1,6 +1,6 @@
 package computer.autonet.ml.model.trees;
 
-import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package computer.autonet.ml.model.trees;
 
 import computer.autonet.ml.model.ClassWeights;
-import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;

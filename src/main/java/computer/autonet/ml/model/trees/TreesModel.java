@@ -4,7 +4,7 @@ import computer.autonet.ml.model.ClassWeights;
 import computer.autonet.ml.model.HostObjective;
 import computer.autonet.ml.model.LabelLoss;
 import computer.autonet.ml.model.Objective;
-import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.ml.tensor.ScalarMath;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.EncodedExamples;

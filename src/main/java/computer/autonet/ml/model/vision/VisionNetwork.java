@@ -6,7 +6,7 @@ import computer.autonet.ml.model.FrozenEncoder;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.ParameterLayout;
-import computer.autonet.ml.tensor.CpuOps;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.weights.NamedTensor;

@@ -1,7 +1,7 @@
 package computer.autonet.ml.training.opencl;
 
 import computer.autonet.ml.tensor.Backend;
-import computer.autonet.ml.tensor.CpuOps;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.training.opencl.OperatorSample.Size;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package computer.autonet.ml.training.opencl;
 
-import computer.autonet.ml.tensor.CpuOps;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.DecoderOps;
 import computer.autonet.ml.tensor.FloatMatrix;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
-import computer.autonet.client.BlobCipher;
+import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.engine.work.Town;
 import computer.autonet.ml.model.SampleModel;
 import computer.autonet.ml.model.bert.BertFamily;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.ReaderRevision;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;

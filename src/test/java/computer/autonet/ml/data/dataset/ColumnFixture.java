@@ -1,9 +1,11 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.encode.TableSource;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.cli.train.ReadingFlags;
 import computer.autonet.ml.data.ReaderRevision;
-import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
-import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.NumericColumn;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.TableInput;
 import computer.autonet.port.training.EncodedExamples;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,19 +21,19 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** A preprocessing that was inferred from a table with the label {@code y}, and the notes about the latest file. */
-final class ColumnFixture {
+public final class ColumnFixture {
     final List<String> notes = new ArrayList<>();
     final List<String> truths = new ArrayList<>();
-    final String description;
+    public final String description;
     final EncodedExamples examples;
-    Preprocessing model;
+    public Preprocessing model;
     private final Path file;
 
     ColumnFixture(Path folder, String table, String... flags) throws IOException {
         this(folder, SampleFiles.utf8(table), ReaderRevision.THIRD, flags);
     }
 
-    ColumnFixture(Path folder, byte[] table, ReaderRevision revision, String... flags) throws IOException {
+    public ColumnFixture(Path folder, byte[] table, ReaderRevision revision, String... flags) throws IOException {
         file = Files.write(folder.resolve("t"), table);
         try (var importer = new DataImporter(
                 options(Stream.concat(Stream.of("--label=y"), Stream.of(flags)).toArray(String[]::new))
@@ -50,11 +52,11 @@ final class ColumnFixture {
         return parsed.options();
     }
 
-    static String table(String header, int count, IntFunction<String> row) {
+    public static String table(String header, int count, IntFunction<String> row) {
         return IntStream.range(0, count).mapToObj(row).collect(Collectors.joining("\n", header + "\n", "\n"));
     }
 
-    NumericColumn firstNumeric() {
+    public NumericColumn firstNumeric() {
         return ((TableInput) model.input()).numeric().get(0);
     }
 
@@ -63,7 +65,7 @@ final class ColumnFixture {
     }
 
     /** Each row's numeric inputs, followed by its category codes. */
-    List<List<Float>> read(String table, String... flags) throws IOException {
+    public List<List<Float>> read(String table, String... flags) throws IOException {
         return read(SampleFiles.utf8(table), flags);
     }
 

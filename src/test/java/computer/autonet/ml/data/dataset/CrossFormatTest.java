@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ReaderRevision;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -3,7 +3,7 @@ package computer.autonet.ml.data.dataset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.ml.data.ReaderRevision;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.selection.ModelSelection;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelDesigner;

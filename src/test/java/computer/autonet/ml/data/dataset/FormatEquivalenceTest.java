@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.split.TableImportTest;
 import static computer.autonet.ml.data.dataset.SampleFiles.csv;
 import static computer.autonet.ml.data.dataset.SampleFiles.jsonLines;
 import static computer.autonet.ml.data.dataset.SampleFiles.parquet;

@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.split.TableImportTest;
 import static computer.autonet.ml.data.dataset.SampleFiles.FIXTURES;
 import static computer.autonet.ml.data.dataset.SampleFiles.compress;
 import static computer.autonet.ml.data.dataset.SampleFiles.tar;

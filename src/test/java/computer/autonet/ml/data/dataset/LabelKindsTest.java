@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import static computer.autonet.ml.data.dataset.ColumnFixture.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

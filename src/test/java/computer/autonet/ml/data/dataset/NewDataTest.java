@@ -1,14 +1,15 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import static computer.autonet.ml.data.dataset.ColumnFixture.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
-import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.NumericColumn;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.TableInput;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,12 +1,13 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.FileOptions;
-import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
+import computer.autonet.ml.data.dataset.encode.Preprocessing.ClassTarget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -61,7 +61,7 @@ public final class SampleFiles {
 
     private SampleFiles() {}
 
-    static byte[] utf8(String text) {
+    public static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 

@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import static computer.autonet.ml.data.dataset.ColumnFixture.table;
 import static computer.autonet.ml.data.dataset.SampleFiles.FIXTURES;
 import static computer.autonet.ml.data.dataset.SampleFiles.utf8;

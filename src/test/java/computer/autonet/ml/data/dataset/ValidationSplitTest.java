@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.dataset.split.SplitOptions;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

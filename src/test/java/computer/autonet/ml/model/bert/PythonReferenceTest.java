@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.model.CpuModel;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.SampleModel;
 import computer.autonet.ml.model.TableInputs;
-import computer.autonet.ml.tensor.CpuOps;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.ml.weights.Safetensors;

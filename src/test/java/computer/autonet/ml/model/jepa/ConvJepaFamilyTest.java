@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.ml.model.ParameterLayout;
 import computer.autonet.ml.model.RandomExamples;
-import computer.autonet.ml.tensor.CpuOps;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;

@@ -8,7 +8,7 @@ import computer.autonet.ml.model.KnownAnswer;
 import computer.autonet.ml.model.LocalAttention;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.RowSoftmax;
+import computer.autonet.ml.tensor.kernel.RowSoftmax;
 import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.ml.data.folder.MergedFolder;
-import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.folder.MergedFolder;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.RandomExamples;
-import computer.autonet.ml.tensor.TokenDistributions;
+import computer.autonet.ml.tensor.cpu.TokenDistributions;
 import computer.autonet.ml.training.opencl.OpenClDevice;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.TextGenerator;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import computer.autonet.ml.model.PortabilityProbe;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.tensor.DecoderOps;
-import computer.autonet.ml.tensor.RowSoftmax;
+import computer.autonet.ml.tensor.kernel.RowSoftmax;
 import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.BlobSource;

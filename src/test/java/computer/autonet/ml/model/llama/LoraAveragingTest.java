@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.ml.model.TrainingLoop;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;

@@ -2,7 +2,7 @@ package computer.autonet.ml.model.llama;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.ml.tensor.WeightFormat;
+import computer.autonet.ml.tensor.quantized.WeightFormat;
 import computer.autonet.port.training.Quantization;
 import java.util.List;
 import org.junit.jupiter.api.Test;

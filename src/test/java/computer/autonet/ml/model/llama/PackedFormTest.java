@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.ml.language.LanguageModels;
-import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.training.BlobOrigin;

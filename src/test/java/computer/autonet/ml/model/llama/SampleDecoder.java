@@ -4,7 +4,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.ml.model.KnownAnswer;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.RowSoftmax;
+import computer.autonet.ml.tensor.kernel.RowSoftmax;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.protocol.learning.Tree;

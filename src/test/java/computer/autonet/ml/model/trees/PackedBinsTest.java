@@ -2,7 +2,7 @@ package computer.autonet.ml.model.trees;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

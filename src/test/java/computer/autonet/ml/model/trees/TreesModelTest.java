@@ -14,7 +14,7 @@ import computer.autonet.ml.model.ClassWeights;
 import computer.autonet.ml.model.KnownAnswer;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;

@@ -12,7 +12,7 @@ import computer.autonet.ml.model.llama.Architecture;
 import computer.autonet.ml.model.llama.DecoderShape;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.llama.RandomDecoders;
-import computer.autonet.ml.tensor.CpuOps;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.port.training.EncodedExamples;

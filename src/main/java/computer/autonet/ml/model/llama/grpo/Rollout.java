@@ -1,8 +1,8 @@
 package computer.autonet.ml.model.llama.grpo;
 
 import computer.autonet.ml.model.llama.TreeDecoder;
-import computer.autonet.ml.tensor.TokenDistributions;
-import computer.autonet.ml.tensor.TokenDistributions.WeightedToken;
+import computer.autonet.ml.tensor.cpu.TokenDistributions;
+import computer.autonet.ml.tensor.cpu.TokenDistributions.WeightedToken;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import computer.autonet.app.demo.TinyTask;
 import computer.autonet.ml.model.llama.LlamaDecoder;
 import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.RowSoftmax;
+import computer.autonet.ml.tensor.kernel.RowSoftmax;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.environment.Environment;
 import computer.autonet.port.training.EncodedExamples;

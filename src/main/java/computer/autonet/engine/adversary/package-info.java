@@ -1,5 +1,0 @@
-/** Participants that cheat, for demos and tests: what the protocol has to bear. */
-@NullMarked
-package computer.autonet.engine.adversary;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds the files of a pretrained model in a folder, in a local cache or on the Hugging Face Hub. */
-@NullMarked
-package computer.autonet.ml.data.hub;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,181 @@
+package computer.autonet.ml.tensor.cpu;
+
+import computer.autonet.ml.tensor.kernel.ScalarKernels;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
+import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.kernel.Gemm;
+import computer.autonet.ml.tensor.FloatMatrix;
+import static computer.autonet.ml.tensor.cpu.EncoderCalls.BLOCK_TOKENS;
+
+import java.util.Arrays;
+
+/**
+ * A linear layer whose weights and inputs are rounded to 8 bits (KERNEL-19). It has no gradient.
+ *
+ * <p>The Java code defines the result. It multiplies the levels as floats, which is exact because a group's sum stays below 2²⁴.
+ */
+public final class RoundedLinear extends EncoderLinear {
+    static final int GROUP = 128;
+
+    /** A group of a row has its levels, four in a word from the low byte on, and then as floats its scale and the sum of its levels. */
+    static final int GROUP_WORDS = GROUP / 4 + 2;
+
+    private static final int SCALE = GROUP / 4;
+    private static final int SUM = SCALE + 1;
+    private static final int MAX_WEIGHT = 127;
+    private static final int MAX_INPUT = 255;
+
+    /** A smaller range counts as zero, so that its inverse is finite. */
+    private static final float MIN_RANGE = 0x1p-100f;
+
+    private final int groups;
+    private final int[] words;
+
+    /** Rounds a finite weight of shape [outputs, inputs]. */
+    public RoundedLinear(FloatMatrix weight, float[] bias) {
+        super(weight.rows(), weight.columns(), bias);
+        groups = Gemm.ceilDiv(inputs, GROUP);
+        words = new int[outputs * groups * GROUP_WORDS];
+        for (int row = 0; row < outputs; row++) {
+            for (int group = 0; group < groups; group++) {
+                roundWeights(weight.values(), row * inputs + group * GROUP, size(group), start(row, group));
+            }
+        }
+    }
+
+    /** The lines that a rounded block of this many features takes. */
+    static int lines(int features) {
+        return Gemm.ceilDiv(features, GROUP) * GROUP_WORDS;
+    }
+
+    private int size(int group) {
+        return Math.min(GROUP, inputs - group * GROUP);
+    }
+
+    private int start(int row, int group) {
+        return (row * groups + group) * GROUP_WORDS;
+    }
+
+    private void roundWeights(float[] values, int from, int size, int to) {
+        int magnitude = 0;
+        for (int k = 0; k < size; k++) {
+            magnitude = Math.max(magnitude, Float.floatToRawIntBits(values[from + k]) & Integer.MAX_VALUE);
+        }
+        float largest = Float.intBitsToFloat(magnitude);
+        if (largest < MIN_RANGE) {
+            return;
+        }
+        float factor = MAX_WEIGHT / largest;
+        int sum = 0;
+        for (int k = 0; k < size; k++) {
+            int level = (byte) Float.floatToRawIntBits(values[from + k] * factor + ScalarKernels.ROUNDER);
+            words[to + (k >> 2)] |= (level & 0xFF) << (k << 3);
+            sum += level;
+        }
+        words[to + SCALE] = Float.floatToRawIntBits(largest / MAX_WEIGHT);
+        words[to + SUM] = Float.floatToRawIntBits(sum);
+    }
+
+    /** The layer as an operator of a pass, which must be one of {@link CpuOps}. */
+    public <T> T apply(Ops<T> ops, T x) {
+        float[] values = ops.values(x);
+        var rows = new FloatMatrix(values.length / inputs, inputs, values);
+        Tape tape = EncoderStack.tape(ops);
+        return ops.constant(EncoderStack.runsOn(ops) ? multiplyInBlocks(rows, tape.loop()) : multiply(rows, tape));
+    }
+
+    private FloatMatrix multiply(FloatMatrix x, Tape tape) {
+        float[][] y = new float[x.rows()][];
+        Arrays.setAll(y, row -> bias.clone());
+        for (int group = 0; group < groups; group++) {
+            addGroup(x, group, y, tape);
+        }
+        FloatMatrix result = FloatMatrix.zeros(x.rows(), outputs);
+        for (int row = 0; row < y.length; row++) {
+            System.arraycopy(y[row], 0, result.values(), row * outputs, outputs);
+        }
+        return result;
+    }
+
+    private void addGroup(FloatMatrix x, int group, float[][] y, Tape tape) {
+        int size = size(group);
+        FloatMatrix weights = FloatMatrix.zeros(outputs, size);
+        float[] scales = new float[outputs];
+        float[] sums = new float[outputs];
+        for (int row = 0; row < outputs; row++) {
+            int start = start(row, group);
+            for (int k = 0; k < size; k++) {
+                weights.values()[row * size + k] = (byte) (words[start + (k >> 2)] >> (k << 3));
+            }
+            scales[row] = Float.intBitsToFloat(words[start + SCALE]);
+            sums[row] = Float.intBitsToFloat(words[start + SUM]);
+        }
+        FloatMatrix levels = FloatMatrix.zeros(x.rows(), size);
+        Grid[] grids = new Grid[x.rows()];
+        Arrays.setAll(
+                grids, row -> roundInputs(x.values(), row * inputs + group * GROUP, size, levels.values(), row * size));
+        FloatMatrix dots = FloatMatrix.zeros(x.rows(), outputs);
+        tape.kernels().operand(weights.view().transpose()).multiplyAdd(levels.view(), dots.view(), tape.loop());
+        tape.loop().run(x.rows(), dots.values().length, (from, to) -> {
+            // C2 vectorizes only loops whose arrays share one index.
+            float[] dot = new float[outputs];
+            for (int row = from; row < to; row++) {
+                System.arraycopy(dots.values(), row * outputs, dot, 0, outputs);
+                grids[row].addScaled(dot, sums, scales, y[row]);
+            }
+        });
+    }
+
+    /** The level n of an input stands for {@code lowest + n * step}. */
+    private record Grid(float lowest, float step) {
+        void addScaled(float[] dots, float[] sums, float[] scales, float[] y) {
+            for (int j = 0; j < y.length; j++) {
+                y[j] = Math.fma(Math.fma(dots[j], step, lowest * sums[j]), scales[j], y[j]);
+            }
+        }
+    }
+
+    private static Grid roundInputs(float[] values, int from, int size, float[] levels, int to) {
+        float lowest = values[from];
+        float highest = lowest;
+        for (int k = 1; k < size; k++) {
+            lowest = Math.min(lowest, values[from + k]);
+            highest = Math.max(highest, values[from + k]);
+        }
+        // Turns -0 into 0, because processors disagree on which is lower.
+        lowest += 0f;
+        float range = highest - lowest;
+        if (!Float.isFinite(range) || range < MIN_RANGE) {
+            return new Grid(lowest, Float.isFinite(range) ? 0 : Float.NaN);
+        }
+        float factor = MAX_INPUT / range;
+        for (int k = 0; k < size; k++) {
+            levels[to + k] = ((values[from + k] - lowest) * factor + ScalarKernels.ROUNDER) - ScalarKernels.ROUNDER;
+        }
+        return new Grid(lowest, range / MAX_INPUT);
+    }
+
+    /** The same bits on the native kernels. */
+    private FloatMatrix multiplyInBlocks(FloatMatrix x, ParallelLoop loop) {
+        FloatMatrix y = FloatMatrix.zeros(x.rows(), outputs);
+        EncoderPass.forEachBlock(x.rows(), inputs + outputs + lines(inputs), loop, (block, count, scratch, inner) -> {
+            EncoderCalls.load(count, inputs, x.values(), block * BLOCK_TOKENS * inputs, scratch.line(0));
+            long rounded = prepare(count, scratch.line(0), scratch.line(inputs + outputs));
+            project(count, rounded, Target.block(scratch.line(inputs)), inner);
+            EncoderCalls.store(count, outputs, scratch.line(inputs), y.values(), block * BLOCK_TOKENS * outputs);
+        });
+        return y;
+    }
+
+    @Override
+    long prepare(int count, long block, long scratch) {
+        EncoderCalls.round(count, inputs, block, scratch);
+        return scratch;
+    }
+
+    @Override
+    void projectRows(int count, int first, int rows, long prepared, Target y) {
+        EncoderCalls.projectRounded(
+                count, first, rows, groups, words, bias, prepared, y.address(), y.stride(), y.gelu());
+    }
+}

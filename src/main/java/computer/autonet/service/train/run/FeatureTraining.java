@@ -1,0 +1,237 @@
+package computer.autonet.service.train.run;
+
+import computer.autonet.service.train.plan.TrainingOrder;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.plan.JobPlanner;
+import static computer.autonet.support.JsonMappers.JSON;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.engine.batch.BatchPolicy;
+import computer.autonet.engine.batch.BatchRow;
+import computer.autonet.engine.batch.FramedPieces;
+import computer.autonet.engine.batch.PieceFormat;
+import computer.autonet.engine.batch.RowSpool;
+import computer.autonet.ml.data.Cancellation;
+import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.inference.BaseFunctions;
+import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.file.PathNames;
+import computer.autonet.port.file.WorkingFolder;
+import computer.autonet.port.market.MarketFunction;
+import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.market.Pieces;
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.MemoryAllowance;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.service.batch.BatchOrder;
+import computer.autonet.service.batch.BatchPurchase;
+import computer.autonet.service.batch.EarlierPurchases;
+import computer.autonet.service.batch.SoldWork;
+import computer.autonet.support.UserError;
+import computer.autonet.terminal.output.Report;
+import computer.autonet.terminal.Session;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Buys the features of each distinct row, and then runs the usual local training on them (FUNC-06). */
+public record FeatureTraining(TrainWorkflow workflow, DispatchingTrainer trainer, FeatureOptions options, BatchOrder order) {
+    private static final int FIRST_ROWS = 4;
+
+    /** With this many pieces, the share of rows in the sample stays near the share of pieces. */
+    private static final int MIN_PIECES = 128;
+
+    /** A row's entry in a set or an index by hash. */
+    private static final int INDEX_BYTES = 128;
+
+    /** For the features of other data sets: about seven million rows of 384 values. */
+    private static final long MAX_SAVED_BYTES = 10L << 30;
+
+    public Report run(Path source) throws IOException, InterruptedException {
+        var planner = JobPlanner.local(options.local());
+        TrainWorkflow.Prepared prepared = workflow.currentOrPrevious(
+                reading -> reading.prepare(source, planner, JobPlanner.Scaling.ON),
+                earlierRevisions(),
+                this::isStarted);
+        workflow.requireReplaceable(prepared.inputs());
+        SavedModel initial = prepared.order().first().initial();
+        BaseFunctions.Encoder encoder = BaseFunctions.frozenEncoder(initial)
+                .orElseThrow(() -> new UserError(
+                        "FLAG_INVALID",
+                        "--buy-features needs a frozen text encoder or image backbone, which this "
+                                + initial.manifest().family() + " model lacks",
+                        "use a pretrained --model without --lora, or leave out --buy-features"));
+        var report = new Report();
+        Path file = obtain(encoder, prepared.order().first().data(), report);
+        FeatureFile.retain(file, MAX_SAVED_BYTES)
+                .forEach(old -> workflow.listener().line("deleted    %s, the least recently used features", old));
+        try (var features = new FeatureFile(file, encoder.width())) {
+            // The trials of a search and the refit differ only in their heads.
+            trainer.setUpEach((manifest, model) -> {
+                if (manifest.frozen().equals(initial.manifest().frozen())) {
+                    features.supply(model);
+                }
+            });
+            BoughtFeatures bought = features.summary();
+            workflow.listener().info(bought.line());
+            Report result = withJournal(journal(prepared.order(), features))
+                    .embedded(
+                            new TrainWorkflow.Prepared(
+                                    prepared.order(), prepared.inputs().with(bought)),
+                            planner);
+            return result.with(
+                    "features",
+                    report.with("rows", bought.rows())
+                            .with("checked", bought.checked())
+                            .with("reads", features.hits())
+                            .with("computed here", features.misses()));
+        }
+    }
+
+    /** Those that have left a training or a purchase in the folder. Another reading can have other features. */
+    private List<ReaderRevision> earlierRevisions() {
+        return Stream.concat(
+                        new EarlierPurchases(order).exist() ? Stream.of(ReaderRevision.FIFTH) : Stream.empty(),
+                        LegacyRuns.revisionsBelow(options.folder()).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Whether the training has a journal, or an earlier release has begun to buy its features. */
+    private boolean isStarted(TrainingOrder training) {
+        Optional<BaseFunctions.Encoder> frozen =
+                BaseFunctions.frozenEncoder(training.first().initial());
+        if (frozen.isEmpty()) {
+            return false;
+        }
+        BaseFunctions.Encoder encoder = frozen.get();
+        try (var rows = new RowSpool()) {
+            Path file = featureFile(encoder, training.first().data(), rows);
+            if (FeatureFile.isComplete(file, rows.count(), encoder.width())) {
+                try (var features = new FeatureFile(file, encoder.width())) {
+                    return EmbeddedNetwork.holds(journal(training, features), training.fingerprint());
+                }
+            }
+            var earlier = new EarlierPurchases(order);
+            if (!earlier.exist()) {
+                return false;
+            }
+            try (Session session = options.settings().get(TrainOption.GATEWAY).get()) {
+                return earlier.include(session, work(encoder, rows), rows);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Adds the distinct rows to {@code rows}, and returns the place of their features. */
+    private Path featureFile(BaseFunctions.Encoder encoder, ImportedData data, RowSpool rows) throws IOException {
+        Hash name = Hash.digest(encoder.local().function().id() + " " + addDistinct(data, encoder.width(), rows));
+        return FeatureFile.choose(options.folder(), name, order.check().orElse(BatchPolicy.DEFAULT_CHECK));
+    }
+
+    /** Unchecked features may be false, so no other training may continue from rounds that used them. */
+    private Path journal(TrainingOrder training, FeatureFile features) {
+        Hash run = Hash.digest(training.fingerprint() + " " + features.digest() + " "
+                + PathNames.portable(workflow.locations().out().normalize()));
+        return options.folder().resolve("train-" + run.brief());
+    }
+
+    private TrainWorkflow withJournal(Path journal) {
+        TrainWorkflow.Locations given = workflow.locations();
+        return new TrainWorkflow(
+                workflow.listener(),
+                workflow.importer(),
+                trainer,
+                new TrainWorkflow.Locations(given.out(), given.test(), Optional.of(journal), given.probe()));
+    }
+
+    /** The file with the features, which are bought unless an earlier run has saved them. */
+    private Path obtain(BaseFunctions.Encoder encoder, ImportedData data, Report report) throws IOException {
+        try (var rows = new RowSpool()) {
+            WorkingFolder.create(options.folder());
+            Path file = featureFile(encoder, data, rows);
+            report.with("file", file);
+            if (FeatureFile.isComplete(file, rows.count(), encoder.width())) {
+                workflow.listener().line("purchase   none: the features are in %s", file);
+                report.with("cost", Amount.ZERO);
+                return file;
+            }
+            JsonNode purchase = JSON.readTree(buy(encoder, rows, file).json());
+            workflow.listener()
+                    .line(
+                            "purchase   %s ATN; %s",
+                            purchase.required("cost").asText(),
+                            purchase.required("assurance").asText());
+            report.with("cost", purchase.required("cost").asText())
+                    .with("market", purchase.required("market").asText())
+                    .with("repeated", purchase.required("repeated").asLong());
+            return file;
+        }
+    }
+
+    /** Returns a hash of the rows that does not depend on their split or order. */
+    private Hash addDistinct(ImportedData data, int width, RowSpool rows) {
+        workflow.listener().status("listing the distinct rows");
+        MemoryAllowance.require(
+                "the index of the features",
+                INDEX_BYTES * (data.trainingCount() + data.validation().count() + data.testCount()));
+        Set<Hash> seen = new TreeSet<>();
+        for (List<EncodedExamples> part : List.of(data.shards(), List.of(data.validation()), data.test())) {
+            for (EncodedExamples set : part) {
+                // In the order of their hashes, because a file may be sorted by its labels.
+                SortedMap<Hash, Integer> byHash = new TreeMap<>();
+                IntStream.range(0, set.count())
+                        .forEach(i -> byHash.put(FeatureFile.key(PieceRows.features(set, i)), i));
+                byHash.forEach((key, index) -> {
+                    if (seen.add(key)) {
+                        rows.add(new BatchRow(PieceRows.features(set, index), 1, Float.BYTES * width, Bytes.EMPTY));
+                    }
+                });
+                Cancellation.check();
+            }
+        }
+        MessageDigest digest = Hash.sha256();
+        seen.forEach(key -> digest.update(key.toArray()));
+        return Hash.of(digest.digest());
+    }
+
+    private SoldWork work(BaseFunctions.Encoder encoder, RowSpool rows) {
+        var model = (MarketFunction.Model) encoder.local().function();
+        BlobSource blobs = encoder.local().blobs();
+        int threads = options.settings().get(TrainOption.THREADS);
+        int maxRows = (int) Math.max(FIRST_ROWS, Math.min(Pieces.MAX_ROWS, rows.count() / MIN_PIECES));
+        var format = new FramedPieces(
+                new PieceFormat.Sizes(FIRST_ROWS, 1, maxRows, maxRows, FramedPieces.MAX_BYTES),
+                output -> PieceRows.floats(output)
+                        .filter(values -> values.length == encoder.width())
+                        .isPresent());
+        return SoldWork.function(
+                encoder.local(),
+                format,
+                () -> MarketModelLoader.open(model.manifest(), model.parameters(blobs), blobs, threads));
+    }
+
+    private Report buy(BaseFunctions.Encoder encoder, RowSpool rows, Path file) {
+        workflow.listener().status("buying the features");
+        try (Session session = options.settings().get(TrainOption.GATEWAY).get()) {
+            return new BatchPurchase(session, order, workflow.listener()::relay)
+                    .buy(work(encoder, rows), rows, bought -> FeatureFile.write(file, bought));
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package computer.autonet.service.train.run;
+
+import computer.autonet.service.train.plan.PenguinOrders;
+import computer.autonet.service.train.plan.TrainingOrder;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.plan.JobPlanner;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.api.ParsedFlags;
+import computer.autonet.cli.train.TrainRuns;
+import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.testkit.LocalModels;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs and studies of earlier releases keep their reading. */
+class PreviousReadingTest {
+    @TempDir
+    Path temp;
+
+    @Test
+    void aRepeatedCommandFindsTheRunWithThePreviousEncoding() {
+        try (var orders = new PenguinOrders()) {
+            TrainWorkflow workflow =
+                    orders.workflow(TrainingListener.NONE, DispatchingTrainer.withThreads(1), temp, Optional.empty());
+            Function<TrainWorkflow, TrainWorkflow.Prepared> preparation = reading -> reading.prepare(
+                    Path.of(TrainRuns.PENGUINS), PenguinOrders.flags("--model=auto"), JobPlanner.Scaling.ON);
+            // The name of the marker that the release wrote for this command.
+            Predicate<TrainingOrder> released =
+                    order -> order.fingerprint().brief().equals("8b31102e");
+            assertThat(workflow.currentOrPrevious(preparation, List.of(ReaderRevision.SECOND), released)
+                            .order())
+                    .matches(released);
+            assertThat(workflow.currentOrPrevious(preparation, List.of(ReaderRevision.SECOND), order -> false)
+                            .order())
+                    .matches(released.negate());
+        }
+    }
+
+    @Test
+    void aRunOfTheFourthReaderKeepsItsTags() throws IOException {
+        Path data = Files.write(
+                temp.resolve("t.csv"),
+                IntStream.range(0, 200)
+                        .mapToObj(i -> i == 0 ? "a,species" : i % 7 + ".5,[0 1 " + i % 2 + "]")
+                        .toList());
+        Path run = Files.createDirectory(temp.resolve("run"));
+        Files.createFile(run.resolve("job-8b31102e-rules-5"));
+        JobPlanner planner = PenguinOrders.flags("--task=tags");
+        try (var importer = new DataImporter(
+                ParsedFlags.of("--label=species", "--task=tags").reading(), note -> {})) {
+            var workflow = new TrainWorkflow(
+                    TrainingListener.NONE,
+                    importer,
+                    DispatchingTrainer.withThreads(1),
+                    new TrainWorkflow.Locations(
+                            temp.resolve("model"), Optional.empty(), Optional.of(run), Optional.empty()));
+            Function<TrainWorkflow, TrainWorkflow.Prepared> preparation =
+                    reading -> reading.prepare(data, planner, JobPlanner.Scaling.ON);
+            Predicate<TrainingOrder> started = order ->
+                    order.first().initial().manifest().schema().target().equals(new ExampleSchema.Tags(2));
+            List<ReaderRevision> revisions = workflow.differingRevisions(
+                    data, planner.settings(), revision -> LegacyRuns.hasRun(Optional.of(run), revision));
+
+            assertThat(preparation.apply(workflow).order()).matches(started.negate());
+            assertThat(workflow.currentOrPrevious(preparation, revisions, started)
+                            .order())
+                    .matches(started);
+        }
+    }
+
+    @Test
+    void imagesAreReadAgainOnlyAsTheFifthRevisionReadThem() throws IOException {
+        try (var orders = new PenguinOrders()) {
+            TrainWorkflow workflow =
+                    orders.workflow(TrainingListener.NONE, DispatchingTrainer.withThreads(1), temp, Optional.empty());
+            TrainSettings settings = PenguinOrders.flags("--model=auto").settings();
+            assertThat(workflow.differingRevisions(Path.of(TrainRuns.PENGUINS), settings, revision -> true))
+                    .containsExactly(ReaderRevision.FIFTH, ReaderRevision.SECOND);
+            assertThat(workflow.differingRevisions(
+                            LocalModels.images(temp.resolve("images")), settings, revision -> true))
+                    .containsExactly(ReaderRevision.FIFTH);
+        }
+    }
+}
