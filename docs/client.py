@@ -1,6 +1,6 @@
 """A client of Autonet: sends ATN from an account of its own and watches that account's log.
 
-Needs a checkout of Autonet and `pip install grpcio grpcio-tools cryptography`; docs/client-python.md explains each step.
+Needs a checkout of Autonet and `pip install grpcio grpcio-tools cryptography`; docs/programming/sdk.md explains each step.
 """
 import hashlib
 import os

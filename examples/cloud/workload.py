@@ -1,4 +1,4 @@
-"""The two sockets of a sandboxed workload (docs/cloud.md), with the standard library only."""
+"""The two sockets of a sandboxed workload (docs/network/cloud.md), with the standard library only."""
 
 import json
 import logging

@@ -550,7 +550,7 @@ frame, options = test_training.table(), dict(model="mlp", rounds=12, steps=300, 
 
 
 class Conformance(InFolder):
-    """scikit-learn's own checks. docs/sdk.md lists the exceptions."""
+    """scikit-learn's own checks. docs/programming/sdk.md lists the exceptions."""
 
     def check(self, estimator):
         sampled = "rows are held out and sampled, so a weight of 2 does not give the model of two copies"

@@ -66,7 +66,7 @@ export class Project {
     return download(this.#client, model!);
   }
 
-  /** Free inference on the node, for inputs that are already encoded (docs/data.md). */
+  /** Free inference on the node, for inputs that are already encoded (docs/models/data.md). */
   async infer(inputs: { values?: number[]; codes?: number[] }[], round = 0): Promise<Prediction[]> {
     return (await this.#client.gateway.call((api) => api.infer({ project: this.#process, round, inputs }))).predictions;
   }

@@ -1,4 +1,4 @@
-/** Opens HTTP/2 sessions through the environment's proxy, with the machine's CAs (docs/proxies.md). */
+/** Opens HTTP/2 sessions through the environment's proxy, with the machine's CAs (docs/install.md). */
 import { readFileSync } from "node:fs";
 import { request } from "node:http";
 import type { ClientHttp2Stream } from "node:http2";

@@ -1,4 +1,4 @@
-"""Opens gRPC channels through the environment's proxy, with the machine's CAs (docs/proxies.md)."""
+"""Opens gRPC channels through the environment's proxy, with the machine's CAs (docs/install.md)."""
 
 import base64
 import os

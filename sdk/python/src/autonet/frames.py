@@ -16,7 +16,7 @@ from .errors import AutonetError
 
 CELLS_PER_CHUNK = 200_000
 
-# The program's limits for categories and for columns (docs/data.md).
+# The program's limits for categories and for columns (docs/models/data.md).
 MAX_CATEGORIES = 10_000
 MAX_COLUMNS = 4_200
 

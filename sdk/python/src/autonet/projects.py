@@ -91,6 +91,6 @@ class Project:
         return download(self._client, self._gateway.call(request, api.GetModelResponse).model)
 
     def infer(self, inputs: Iterable[api.Sample], round: int = 0) -> list[api.Prediction]:
-        """Free inference on the node, for inputs that are already encoded (docs/data.md)."""
+        """Free inference on the node, for inputs that are already encoded (docs/models/data.md)."""
         request = api.InferRequest(project=self._process, round=round, inputs=inputs)
         return list(self._gateway.call(request, api.InferResponse).predictions)

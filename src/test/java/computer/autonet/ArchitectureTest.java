@@ -44,7 +44,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
-/** The directions between layers (docs/architecture.md), each as a rule that names what a layer may use. */
+/** The directions between layers (docs/internals/architecture.md), each as a rule that names what a layer may use. */
 @AnalyzeClasses(
         packages = "computer.autonet",
         importOptions = {DoNotIncludeTests.class, ArchitectureTest.WrittenByHand.class})
@@ -221,14 +221,20 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage(ROOT + "process.access..");
 
-    /** Whoever works honestly has no line of code from those who cheat. */
+    /** A package that a reader can take in. Its subpackages count on their own. */
+    private static final int MAX_FILES = 55;
+
     @ArchTest
-    static final ArchRule workDoesNotKnowAdversaries = noClasses()
-            .that()
-            .resideInAPackage(ROOT + "engine.work..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage(ROOT + "app.demo.adversary..");
+    static void packagesAreSmall(JavaClasses classes) {
+        assertThat(classes.stream()
+                        .filter(JavaClass::isTopLevelClass)
+                        .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()))
+                        .entrySet()
+                        .stream()
+                        .filter(files -> files.getValue() > MAX_FILES))
+                .as("packages of more than %d files: split each by topic", MAX_FILES)
+                .isEmpty();
+    }
 
     @ArchTest
     static final ArchRule packagesOfAppHaveNoCycles =
@@ -400,7 +406,7 @@ class ArchitectureTest {
     private static final DescribedPredicate<JavaClass> CLIENT_CODE = CLIENT_COMMANDS
             .or(belongToAnyOf(Predictor.class, RemoteModel.class, Samples.class))
             .or(HasName.Predicates.nameMatching(
-                    ".*[.]serve[.](Prediction(Output|Table|Csv|Rows)|PrintLimits|ExplanationColumns)([$].*)?"));
+                    ".*[.]predict[.](Prediction(Output|Table|Csv|Rows)|PrintLimits|ExplanationColumns)([$].*)?"));
 
     @ArchTest
     static final ArchRule clientCommands = classes()
@@ -492,6 +498,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule data = only(
             "ml.data",
+            ROOT + "ml.hub",
+            ROOT + "ml.template",
             "port",
             "base",
             ROOT + "protocol.learning",
@@ -511,6 +519,32 @@ class ArchitectureTest {
             "okhttp3",
             "org.tukaani.xz",
             "shaded.parquet");
+
+    @ArchTest
+    static final ArchRule hub = only(
+            "ml.hub",
+            "port",
+            "base",
+            ROOT + "ml.data",
+            ROOT + "ml.model",
+            ROOT + "ml.weights",
+            "com.fasterxml.jackson",
+            "okhttp3");
+
+    @ArchTest
+    static final ArchRule folder = only(
+            "ml.folder",
+            "port",
+            "base",
+            ROOT + "protocol.learning",
+            ROOT + "ml.data",
+            ROOT + "ml.hub",
+            ROOT + "ml.model",
+            ROOT + "ml.weights",
+            "com.fasterxml.jackson");
+
+    @ArchTest
+    static final ArchRule template = only("ml.template", "port", "base", ROOT + "ml.data", "com.fasterxml.jackson");
 
     @ArchTest
     static final ArchRule work = only("adapter.work", "port", "base");
@@ -565,7 +599,7 @@ class ArchitectureTest {
     static final ArchRule evaluation = only("ml.evaluation", "port", ROOT + "ml.data", ROOT + "protocol.learning");
 
     @ArchTest
-    static final ArchRule report = only("ml.report", "port", "base", ROOT + "ml.data", ROOT + "ml.evaluation");
+    static final ArchRule report = only("ml.report", "port", "base", ROOT + "ml.data", ROOT + "ml.folder", ROOT + "ml.evaluation");
 
     @ArchTest
     static final ArchRule grammar = only("ml.grammar", "port", "com.fasterxml.jackson");
@@ -577,6 +611,8 @@ class ArchitectureTest {
             "base",
             ROOT + "protocol.learning",
             ROOT + "ml.data",
+            ROOT + "ml.folder",
+            ROOT + "ml.hub",
             ROOT + "ml.model",
             ROOT + "ml.tensor",
             ROOT + "ml.training");
@@ -588,6 +624,8 @@ class ArchitectureTest {
             "base",
             ROOT + "protocol.learning",
             ROOT + "ml.data",
+            ROOT + "ml.folder",
+            ROOT + "ml.hub",
             ROOT + "ml.grammar",
             ROOT + "ml.language",
             ROOT + "ml.model",
@@ -1027,7 +1065,7 @@ class ArchitectureTest {
                 .collect(Collectors.toCollection(TreeSet::new));
         assertThat(found)
                 .as("constants in rules: make each a protocol.law.Parameter and read it from context.law()"
-                        + " (docs/extending.md, How to add a protocol parameter), or say in NOT_LAW why"
+                        + " (docs/internals/extending.md, How to add a protocol parameter), or say in NOT_LAW why"
                         + " governance can do without it")
                 .isSubsetOf(listed);
         assertThat(listed).as("NOT_LAW names constants that are gone").isSubsetOf(found);

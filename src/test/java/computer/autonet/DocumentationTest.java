@@ -24,9 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 class DocumentationTest {
     private static final Path README = Path.of("README.md");
     private static final Path INDEX = Path.of("docs/README.md");
-    private static final Path ARCHITECTURE = Path.of("docs/architecture.md");
+    private static final Path ARCHITECTURE = Path.of("docs/internals/architecture.md");
     private static final Path CONCEPTS = Path.of("docs/concepts.md");
-    private static final Path COMMANDS = Path.of("docs/cli.md");
+    private static final Path COMMANDS = Path.of("docs/reference/cli.md");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
     private static final Pattern LINK = Pattern.compile("\\]\\((?![a-z]+:)([^)\\s]+)[^)]*\\)");
     private static final Pattern FIGURE = Pattern.compile("-?\\d+([.,]\\d+)?(%| s\\b| MB)|-?\\d+[.,]\\d+");
@@ -121,7 +121,7 @@ class DocumentationTest {
 
     @Test
     void theGlossaryDefinesEachTermOnce() throws IOException {
-        String glossary = prose(Path.of("docs/glossary.md"));
+        String glossary = prose(Path.of("docs/reference/glossary.md"));
         assertThat(glossary.substring(0, glossary.indexOf("## Short words"))
                         .lines()
                         .filter(line -> line.startsWith("| ") && !line.startsWith("| term |"))

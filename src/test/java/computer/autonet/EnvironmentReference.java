@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Generates docs/environment.md from {@link #LIST}, the variables' readers in the source, and the settings of a node. */
+/** Generates docs/reference/environment.md from {@link #LIST}, the variables' readers in the source, and the settings of a node. */
 final class EnvironmentReference {
     static final Path LIST = Path.of("src/test/resources/environment-variables.txt");
 

@@ -130,7 +130,7 @@ final class ModeRules {
             .should(access("read a round's mode", ModeRules::readsMode))
             .because(
                     "a mode is chosen once: add a method to the policy from RoundPolicies or TrainingSource.of, and call it"
-                            + " (docs/extending.md, How to add a verification policy)");
+                            + " (docs/internals/extending.md, How to add a verification policy)");
 
     static final ArchRule POLICY_VARIANTS = noClasses()
             .that(describe(

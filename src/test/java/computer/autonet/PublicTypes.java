@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the types that docs/java-api.md promises. Names are relative to the root package. */
+/** Finds the types that docs/programming/library.md promises. Names are relative to the root package. */
 final class PublicTypes {
     private static final String ROOT = "computer.autonet.";
 

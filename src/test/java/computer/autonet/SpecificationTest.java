@@ -31,8 +31,8 @@ class SpecificationTest {
         var twice = new TreeSet<String>();
         var pages = new ArrayList<Path>();
         files(".md", "docs/spec").forEach(pages::add);
-        pages.add(Path.of("docs/data.md"));
-        pages.add(Path.of("docs/columns.md"));
+        pages.add(Path.of("docs/models/data.md"));
+        pages.add(Path.of("docs/models/columns.md"));
         for (Path page : pages) {
             for (String line : Files.readAllLines(page)) {
                 var rule = RULE.matcher(line);

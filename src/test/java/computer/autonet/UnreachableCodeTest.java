@@ -25,7 +25,7 @@ class UnreachableCodeTest {
     private static final Path SOURCES = Path.of("src/main/java");
     private static final Pattern CLASS_NAME = Pattern.compile("computer\\.autonet\\.[\\w.$]+");
 
-    /** The classes that docs/extending.md has a model family build on. */
+    /** The classes that docs/internals/extending.md has a model family build on. */
     private static final List<String> PLUGIN_BASES = List.of(
             "ml.model.CpuFamily",
             "ml.model.NeuralNetwork",

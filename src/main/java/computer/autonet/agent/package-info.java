@@ -1,4 +1,4 @@
-/** The files, money and trainings of an agent that acts for its owner (docs/agents.md). */
+/** The files, money and trainings of an agent that acts for its owner (docs/programming/agents.md). */
 @NullMarked
 package computer.autonet.agent;
 

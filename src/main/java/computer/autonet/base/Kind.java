@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /**
  * What a process is: a number for ever, which is part of every id and of the journal, and a name. Two kinds are the same object
  * if they have the same number. Those that stand here are the ones whose processes know one another; a kind that nobody else
- * needs to know stands in its own package alone (docs/extending.md, "How to add a kind of process").
+ * needs to know stands in its own package alone (docs/internals/extending.md, "How to add a kind of process").
  */
 public final class Kind implements Comparable<Kind> {
     private static final Pattern LABEL = Pattern.compile("[a-z][a-z0-9]{0,31}");

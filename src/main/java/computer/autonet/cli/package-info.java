@@ -1,4 +1,4 @@
-/** All product commands, with a subpackage per feature (docs/cli.md). */
+/** All product commands, with a subpackage per feature (docs/reference/cli.md). */
 @NullMarked
 package computer.autonet.cli;
 

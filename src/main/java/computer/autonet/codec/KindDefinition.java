@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * The complete definition of a kind of process; hosts, gateway, clients and audit need nothing else. The program finds it by a
- * line in {@code META-INF/services/computer.autonet.base.DeclaredKind} (docs/extending.md, "How to add a kind of process").
+ * line in {@code META-INF/services/computer.autonet.base.DeclaredKind} (docs/internals/extending.md, "How to add a kind of process").
  *
  * @param <S> state; immutable
  * @param <C> what it answers

@@ -10,7 +10,7 @@ public final class UnfitKindException extends IllegalStateException {
     UnfitKindException(Kind kind, IllegalStateException found) {
         super(
                 "KIND_UNFIT: " + kind + ": " + found.getMessage()
-                        + "; see 'How to add a kind of process' in docs/extending.md",
+                        + "; see 'How to add a kind of process' in docs/internals/extending.md",
                 found);
     }
 

@@ -1,6 +1,6 @@
 package computer.autonet.support;
 
-/** The operating systems that the program tells apart (docs/systems.md). */
+/** The operating systems that the program tells apart (docs/install.md). */
 public enum OperatingSystem {
     LINUX,
     MACOS,

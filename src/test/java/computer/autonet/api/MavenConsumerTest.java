@@ -144,7 +144,7 @@ class MavenConsumerTest {
 
     @Test
     void errorsAndTheManualGiveTheCoordinatesOfTheTestedVersions() throws IOException {
-        String manual = Files.readString(Path.of("docs/library.md"));
+        String manual = Files.readString(Path.of("docs/programming/library.md"));
         assertThat(manual).contains("<version>" + version + "</version>");
         assertThatNoException().isThrownBy(() -> OptionalLibrary.require("the program", OptionalLibrary.values()));
         for (OptionalLibrary library : OptionalLibrary.values()) {

@@ -17,8 +17,8 @@ import picocli.CommandLine;
 
 /** Generates a page for each group of commands in {@code --help}, and their index with usages and shared flags. */
 final class CliReference {
-    static final Path INDEX = Path.of("docs", "cli.md");
-    static final Path FOLDER = Path.of("docs", "cli");
+    static final Path INDEX = Path.of("docs", "reference", "cli.md");
+    static final Path FOLDER = Path.of("docs", "reference", "cli");
     static final String HEADING = "## Commands\n";
 
     /** A flag is shared if at least this many commands describe it in the same words. */

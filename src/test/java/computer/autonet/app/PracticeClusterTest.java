@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the section "Three nodes" of docs/cluster.md. */
+/** Follows the section "Three nodes" of docs/operate/cluster.md. */
 @Tag("cassandra")
 @Tag("alone")
 @Timeout(1_200)
@@ -24,7 +24,7 @@ class PracticeClusterTest {
 
     @Test
     void start02Start05ThreeNodesTrainInTwoCommandsAdmitAFourthSurviveAKillAndContinue() throws Exception {
-        String text = Files.readString(Path.of("docs/cluster.md"));
+        String text = Files.readString(Path.of("docs/operate/cluster.md"));
         var page = new GuidePage(text.substring(text.indexOf("## Three nodes"), text.indexOf("## Nodes with their")));
         Files.createSymbolicLink(
                 Files.createDirectory(home.resolve("target")).resolve("cassandra-lib"),

@@ -7,12 +7,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** The test vector of docs/client-python.md: its last code block, with a name and a value in each line. */
+/** The test vector of docs/programming/sdk.md: its last code block, with a name and a value in each line. */
 record ClientPage(Map<String, String> values) {
     private static final String FENCE = "```";
 
     static ClientPage read() throws IOException {
-        String page = Files.readString(Path.of("docs/client-python.md")).strip();
+        String page = Files.readString(Path.of("docs/programming/sdk.md")).strip();
         int end = page.lastIndexOf(FENCE);
         int start = page.lastIndexOf(FENCE, end - 1) + FENCE.length();
         var values = new HashMap<String, String>();

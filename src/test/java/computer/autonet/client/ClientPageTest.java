@@ -14,7 +14,7 @@ import computer.autonet.protocol.message.DataItem;
 import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
 
-/** The test vector that docs/client-python.md gives to authors of clients is what this program signs. */
+/** The test vector that docs/programming/sdk.md gives to authors of clients is what this program signs. */
 class ClientPageTest {
     @Test
     void msg02TheProgramSignsTheVectorOfThePage() throws Exception {

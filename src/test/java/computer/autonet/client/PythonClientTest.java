@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** docs/client.py does what docs/client-python.md says, against a whole node. */
+/** docs/client.py does what docs/programming/sdk.md says, against a whole node. */
 @Tag("integration")
 class PythonClientTest {
     private static final long LIMIT_SECONDS = 60;

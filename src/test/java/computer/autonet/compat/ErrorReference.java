@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Generates docs/errors.md: the codes that {@link ErrorCodes} finds, with their areas, messages and explanations. */
+/** Generates docs/reference/errors.md: the codes that {@link ErrorCodes} finds, with their areas, messages and explanations. */
 final class ErrorReference {
     private static final String INTRODUCTION = """
             An error is one line, `CODE: cause; remedy`. Codes are never renamed, so scripts can match them; messages may change.

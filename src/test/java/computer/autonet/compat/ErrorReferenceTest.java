@@ -11,7 +11,7 @@ class ErrorReferenceTest {
     void thePageListsEveryCodeOfTheSourceWithItsAreaAndMessage() throws Exception {
         String page = ErrorReference.page();
 
-        GeneratedPage.check(Path.of("docs/errors.md"), page, ErrorReferenceTest.class);
+        GeneratedPage.check(Path.of("docs/reference/errors.md"), page, ErrorReferenceTest.class);
         assertThat(page.lines().filter(line -> line.matches("\\| `\\w+` (\\|[^|]*)?\\|  \\|.+")))
                 .as("codes without an area or a message: add a description to ErrorReference, or extend it")
                 .isEmpty();

@@ -204,7 +204,7 @@ class ForeignClientTest {
     /** Where grpcurl is not installed, a shell function passes the same calls to buf. */
     @Test
     void theManualsPaymentWorks() throws Exception {
-        String page = Files.readString(Path.of("docs/api.md"));
+        String page = Files.readString(Path.of("docs/programming/api.md"));
         String example = page.substring(page.indexOf("TOKEN="), page.indexOf("```", page.indexOf("TOKEN=")))
                 .replace("data/", folder.resolve("data") + "/")
                 .replace("127.0.0.1:9090", gateway.server().replace("http://", ""))

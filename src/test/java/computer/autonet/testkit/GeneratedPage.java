@@ -15,7 +15,7 @@ public final class GeneratedPage {
     private static final boolean WRITES = Boolean.getBoolean("autonet.write-docs");
 
     private static final List<String> PATHS =
-            List.of("docs/cli.md", "docs/cli", "docs/errors.md", "docs/environment.md");
+            List.of("docs/reference/cli.md", "docs/cli", "docs/reference/errors.md", "docs/reference/environment.md");
 
     private GeneratedPage() {}
 

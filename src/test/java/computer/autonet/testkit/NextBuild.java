@@ -17,7 +17,7 @@ import javax.tools.ToolProvider;
 
 /**
  * This program as the next release could be: with the next version of the rules, and a parameter that comes with it, made as
- * docs/extending.md says under "How to change a decision" and "How to add a protocol parameter".
+ * docs/internals/extending.md says under "How to change a decision" and "How to add a protocol parameter".
  */
 public final class NextBuild {
     /** The first rules version that this build lacks. */

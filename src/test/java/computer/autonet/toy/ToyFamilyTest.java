@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A new model family needs its own classes and one line in META-INF/services (docs/extending.md). */
+/** A new model family needs its own classes and one line in META-INF/services (docs/internals/extending.md). */
 class ToyFamilyTest {
     private static final Path PENGUINS = Path.of("examples/penguins.csv");
 

@@ -28,7 +28,7 @@ final class AppArmor {
             return Optional.of("as root, write 'abi <abi/4.0>, profile bwrap \"" + bwrap.toRealPath()
                     + "\" flags=(unconfined) { userns, }' to /etc/apparmor.d/bwrap and run"
                     + " apparmor_parser -r /etc/apparmor.d/bwrap; a container must also allow user namespaces"
-                    + " (see docs/cloud.md)");
+                    + " (see docs/network/cloud.md)");
         } catch (IOException noSuchSetting) {
             return Optional.empty();
         }

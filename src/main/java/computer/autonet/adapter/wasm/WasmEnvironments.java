@@ -39,7 +39,7 @@ public final class WasmEnvironments implements EnvironmentRuntime {
             return CompiledModule.fullyCompiled(module);
         } catch (UnusableModule e) {
             throw new EnvironmentException(
-                    "the environment does not compile: " + e.getMessage(), "see docs/self-play.md");
+                    "the environment does not compile: " + e.getMessage(), "see docs/models/self-play.md");
         }
     }
 }

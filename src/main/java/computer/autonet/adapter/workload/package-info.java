@@ -1,4 +1,4 @@
-/** Packs, verifies and supervises workloads, and serves their two sockets (docs/cloud.md). */
+/** Packs, verifies and supervises workloads, and serves their two sockets (docs/network/cloud.md). */
 @NullMarked
 package computer.autonet.adapter.workload;
 

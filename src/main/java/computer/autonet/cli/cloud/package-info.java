@@ -1,4 +1,4 @@
-/** The {@code cloud} commands (docs/cloud.md). */
+/** The {@code cloud} commands (docs/network/cloud.md). */
 @NullMarked
 package computer.autonet.cli.cloud;
 

@@ -1,4 +1,4 @@
-/** The {@code id} commands (docs/identity.md). */
+/** The {@code id} commands (docs/network/identity.md). */
 @NullMarked
 package computer.autonet.cli.identity;
 

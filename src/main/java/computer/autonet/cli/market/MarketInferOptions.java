@@ -99,7 +99,7 @@ public final class MarketInferOptions implements InferenceSource {
     @Option(
             names = "--request",
             paramLabel = "FILE",
-            description = "Instead of --input: a JSON request (docs/market.md), such as for text embeddings.")
+            description = "Instead of --input: a JSON request (docs/inference/market.md), such as for text embeddings.")
     @Nullable
     Path requestFile;
 
@@ -273,7 +273,7 @@ public final class MarketInferOptions implements InferenceSource {
                 throw CliException.users(
                         "INPUT_INVALID",
                         requestFile + " is not one JSON object with unique keys",
-                        "see the request format in docs/market.md");
+                        "see the request format in docs/inference/market.md");
             }
             return request;
         } catch (IOException e) {

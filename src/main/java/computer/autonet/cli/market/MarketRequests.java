@@ -8,7 +8,7 @@ import computer.autonet.service.batch.PromptSettings;
 import java.util.List;
 import java.util.Optional;
 
-/** A buyer's side of a market's JSON (docs/market.md). */
+/** A buyer's side of a market's JSON (docs/inference/market.md). */
 public final class MarketRequests {
     public static final int DEFAULT_MAX_TOKENS = 128;
 

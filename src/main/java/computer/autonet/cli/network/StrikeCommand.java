@@ -91,7 +91,7 @@ public final class StrikeCommand implements Callable<Integer> {
         }
         if (!undo) {
             output.progress(
-                    "note: they keep their ATN, and their access to existing projects, studies and circles; see docs/invitations.md");
+                    "note: they keep their ATN, and their access to existing projects, studies and circles; see docs/network/invitations.md");
         }
         return 0;
     }

@@ -75,7 +75,7 @@ record NetworkSettings(Path folder, Optional<HostPort> address, Optional<Process
     /** Settings with which this node runs the network alone. */
     void writeNode(String node) throws IOException {
         List<String> lines = new ArrayList<>(List.of(
-                "# Runs the network on this node alone. For a cluster, see docs/cluster.md. {here} is this file's folder.",
+                "# Runs the network on this node alone. For a cluster, see docs/operate/cluster.md. {here} is this file's folder.",
                 "autonet.name = " + ConfigUtil.quoteString(node),
                 "autonet.genesis = " + LocalPaths.quote("genesis.json"),
                 "autonet.data-dir = " + LocalPaths.quote(node + ".data"),

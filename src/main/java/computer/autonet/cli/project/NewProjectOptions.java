@@ -47,7 +47,7 @@ final class NewProjectOptions {
     private static final long MILLIS = 1_000;
     private static final long DEFAULT_PHASE_MILLIS = 60_000;
 
-    /** The law's default limit. Only this size paid anything after round 1 when it was measured (docs/challenges.md). */
+    /** The law's default limit. Only this size paid anything after round 1 when it was measured (docs/network/challenges.md). */
     private static final long ADVISED_HELD_OUT = Parameter.TRUTH_EXAMPLES.byDefault();
 
     @Option(names = "--name", paramLabel = "TEXT", required = true, description = "For people.")

@@ -1,4 +1,4 @@
-/** The {@code serve} command (docs/serving.md). */
+/** The {@code serve} command (docs/inference/serving.md). */
 @NullMarked
 package computer.autonet.cli.serve;
 

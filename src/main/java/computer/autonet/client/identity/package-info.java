@@ -1,4 +1,4 @@
-/** Looks up Auto IDs and verifies their certificate chains (docs/identity.md). */
+/** Looks up Auto IDs and verifies their certificate chains (docs/network/identity.md). */
 @NullMarked
 package computer.autonet.client.identity;
 

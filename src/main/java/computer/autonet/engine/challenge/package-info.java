@@ -1,4 +1,4 @@
-/** Files challenges, and judges them by computation (docs/challenges.md). */
+/** Files challenges, and judges them by computation (docs/network/challenges.md). */
 @NullMarked
 package computer.autonet.engine.challenge;
 

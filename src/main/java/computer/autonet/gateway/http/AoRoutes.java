@@ -51,7 +51,7 @@ import org.apache.pekko.http.javadsl.server.AllDirectives;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /**
- * What the clients of ao ask (docs/ao.md): its messenger, computer, scheduler and index below {@code /ao}, and the routes of
+ * What the clients of ao ask (docs/programming/api.md): its messenger, computer, scheduler and index below {@code /ao}, and the routes of
  * HyperBEAM at the root. They tell errors in words of their own, because those clients read the body whatever the status is.
  */
 final class AoRoutes extends AllDirectives {

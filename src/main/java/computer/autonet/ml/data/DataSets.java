@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 
-/** The data sets that a user can name: two inside the program (docs/data.md), or a folder of IDX files (DATA-05). */
+/** The data sets that a user can name: two inside the program (docs/models/data.md), or a folder of IDX files (DATA-05). */
 public final class DataSets {
     static final Set<String> INSIDE = Set.of("digits", "fashion");
 

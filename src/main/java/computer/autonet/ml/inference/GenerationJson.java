@@ -228,7 +228,7 @@ public final class GenerationJson {
         MarketJson.require(
                 !request.has(key) || valid.test(request.get(key)),
                 key + " is not a number of the right type",
-                "see docs/market.md");
+                "see docs/inference/market.md");
         return request.path(key);
     }
 }

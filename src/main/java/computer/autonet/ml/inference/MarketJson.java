@@ -55,7 +55,7 @@ public final class MarketJson {
     }
 
     static JsonNode requireObject(JsonNode value, String what, String... keys) {
-        require(value.isObject(), what + " is not a JSON object", "see the request format in docs/market.md");
+        require(value.isObject(), what + " is not a JSON object", "see the request format in docs/inference/market.md");
         value.fieldNames()
                 .forEachRemaining(key -> require(
                         List.of(keys).contains(key),

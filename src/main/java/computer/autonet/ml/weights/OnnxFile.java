@@ -72,7 +72,7 @@ public final class OnnxFile {
                 throw invalid(
                         "uses the unsupported operator " + Safetensors.quote(OnnxNode.operator(node)) + " in node "
                                 + Safetensors.quote(node.text(3)),
-                        "replace that layer; docs/onnx.md lists the supported operators");
+                        "replace that layer; docs/models/onnx.md lists the supported operators");
             }
         }
         for (ProtoFields tensor : graph.messages(5)) {

@@ -1,4 +1,4 @@
-/** The isolation of untrusted workloads (docs/cloud.md). */
+/** The isolation of untrusted workloads (docs/network/cloud.md). */
 @NullMarked
 package computer.autonet.port.workload;
 

@@ -126,7 +126,7 @@ public record PromptSettings(
             return ContentFormat.schema(schema);
         } catch (SchemaException e) {
             throw new UserError(
-                    "OPTIONS_INVALID", "in --schema, " + e.getMessage(), "see JSON output in docs/serving.md", e);
+                    "OPTIONS_INVALID", "in --schema, " + e.getMessage(), "see JSON output in docs/inference/serving.md", e);
         }
     }
 

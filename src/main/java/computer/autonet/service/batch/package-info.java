@@ -1,4 +1,4 @@
-/** Runs a function over a file at a market, or on this machine with the same result (docs/batch.md). */
+/** Runs a function over a file at a market, or on this machine with the same result (docs/inference/batch.md). */
 @NullMarked
 package computer.autonet.service.batch;
 

@@ -1,4 +1,4 @@
-/** The safe cloud's provider and watcher (docs/cloud.md). */
+/** The safe cloud's provider and watcher (docs/network/cloud.md). */
 @NullMarked
 package computer.autonet.service.cloud;
 

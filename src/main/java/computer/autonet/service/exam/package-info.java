@@ -1,4 +1,4 @@
-/** The exam of language-model judges (docs/judge-exam.md). */
+/** The exam of language-model judges (docs/governance/judges.md). */
 @NullMarked
 package computer.autonet.service.exam;
 

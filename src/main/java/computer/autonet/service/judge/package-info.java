@@ -1,4 +1,4 @@
-/** Chat models that judge and write in this process (docs/judges.md). */
+/** Chat models that judge and write in this process (docs/governance/judges.md). */
 @NullMarked
 package computer.autonet.service.judge;
 

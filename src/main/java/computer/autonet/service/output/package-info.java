@@ -1,4 +1,4 @@
-/** Writes result rows as CSV, JSON Lines, Parquet or a NumPy array (docs/batch.md). */
+/** Writes result rows as CSV, JSON Lines, Parquet or a NumPy array (docs/inference/batch.md). */
 @NullMarked
 package computer.autonet.service.output;
 

@@ -1,4 +1,4 @@
-/** Predictions from local and published models, and an HTTP server with OpenAI's API (docs/serving.md). */
+/** Predictions from local and published models, and an HTTP server with OpenAI's API (docs/inference/serving.md). */
 @NullMarked
 package computer.autonet.service.serve;
 

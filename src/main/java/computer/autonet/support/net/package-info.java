@@ -1,4 +1,4 @@
-/** Proxies and certificate authorities for connections that leave the cluster (docs/proxies.md). Start at {@link Egress}. */
+/** Proxies and certificate authorities for connections that leave the cluster (docs/install.md). Start at {@link Egress}. */
 @NullMarked
 package computer.autonet.support.net;
 

@@ -117,7 +117,7 @@ class SeccompFilterTest {
         }
     }
 
-    /** Named here, so that the test fails if a call that docs/cloud.md lists is dropped from {@link SystemCall}. */
+    /** Named here, so that the test fails if a call that docs/network/cloud.md lists is dropped from {@link SystemCall}. */
     @ParameterizedTest
     @EnumSource(
             value = SystemCall.class,

@@ -65,7 +65,7 @@ class McpClientsTest {
                 CLIENTS.resolve("python").toString(),
                 "src/test/openai/" + script,
                 JsonMappers.JSON.writeValueAsString(settings),
-                "docs/agents.md")));
+                "docs/programming/agents.md")));
     }
 
     @Test

@@ -55,7 +55,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** The commands of docs/challenges.md against a real node, on which a solver and two seats collude in round 2. */
+/** The commands of docs/network/challenges.md against a real node, on which a solver and two seats collude in round 2. */
 @Tag("faults")
 @Timeout(900)
 class ChallengeCommandsTest {

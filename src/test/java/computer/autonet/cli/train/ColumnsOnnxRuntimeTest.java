@@ -85,7 +85,7 @@ class ColumnsOnnxRuntimeTest {
 
     @Test
     void theManualsExampleKeepsCategoriesThatPandasWouldConvert() throws Exception {
-        String example = Files.readString(Path.of("docs/export.md"))
+        String example = Files.readString(Path.of("docs/models/export.md"))
                 .split("```(python)?", -1)[1]
                 .replace("\"model/model-columns.onnx\"", "sys.argv[1]")
                 .replace("\"examples/penguins.csv\"", "sys.argv[2]");

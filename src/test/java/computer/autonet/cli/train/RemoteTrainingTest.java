@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/projects.md against a node in another JVM. */
+/** The commands of docs/network/projects.md against a node in another JVM. */
 @Tag("models")
 @Timeout(1_800)
 class RemoteTrainingTest {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** LLAMA-12: SmolLM2 with an adapter that changes its answers, exported as docs/export.md says. */
+/** LLAMA-12: SmolLM2 with an adapter that changes its answers, exported as docs/models/export.md says. */
 @Tag("models")
 @Tag("computing")
 @Timeout(1_200)

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Keeps what a network's project has read on the owner's machine, so that {@code train --resume} can write a complete record. A finished
- * project can be resumed at any time, so only the owner deletes the file. It does not grow; docs/verify.md has its size.
+ * project can be resumed at any time, so only the owner deletes the file. It does not grow; docs/models/verify.md has its size.
  */
 record LaunchNote(Path file) {
     private static final int MAX_BYTES = 4 << 20;

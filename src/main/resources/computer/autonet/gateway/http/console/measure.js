@@ -13,7 +13,7 @@ const known = new Map();
 const chart = (caption, values, format) =>
   lineChart({ caption, points: values.map((y, at) => ({ x: at + 1, y })), x: ROUNDS, y: { label: caption.split(' ')[0], format } });
 
-/** docs/data.md: magic, count, rows, columns; then the pixels and the label of each image. */
+/** docs/models/data.md: magic, count, rows, columns; then the pixels and the label of each image. */
 async function images() {
   const packed = (await fetch('digits.gz')).body.pipeThrough(new DecompressionStream('gzip'));
   const bytes = new Uint8Array(await new Response(packed).arrayBuffer());

@@ -59,7 +59,7 @@ class EightBillionLimitsTest {
 
     @Test
     void theManualHasTheSizesOfTheirWeights() throws IOException {
-        String manual = Files.readString(Path.of("docs/serving.md"));
+        String manual = Files.readString(Path.of("docs/inference/serving.md"));
         for (String json : configs().toList()) {
             DecoderShape shape = config(json).shape();
 

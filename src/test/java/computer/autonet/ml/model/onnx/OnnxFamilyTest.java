@@ -156,6 +156,6 @@ class OnnxFamilyTest {
 
     @Test
     void theGuideListsEverySupportedOperator() throws IOException {
-        assertThat(Files.readString(Path.of("docs/onnx.md")).split("\\W+")).containsAll(OnnxOperators.names());
+        assertThat(Files.readString(Path.of("docs/models/onnx.md")).split("\\W+")).containsAll(OnnxOperators.names());
     }
 }
