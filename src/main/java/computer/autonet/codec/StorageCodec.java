@@ -73,20 +73,8 @@ public final class StorageCodec {
                 Optional<Policy> policy,
                 long untilMillis,
                 Optional<Hash> agreement,
-                List<Long> cuts,
-                Zones zones) {
-            this(account, blob, size, policy, untilMillis, agreement, cuts, zones, false);
-        }
-
-        public Wish(
-                Optional<Hash> account,
-                BlobId blob,
-                long size,
-                Optional<Policy> policy,
-                long untilMillis,
-                Optional<Hash> agreement,
                 List<Long> cuts) {
-            this(account, blob, size, policy, untilMillis, agreement, cuts, Zones.ANY);
+            this(account, blob, size, policy, untilMillis, agreement, cuts, Zones.ANY, false);
         }
 
         public Wish(

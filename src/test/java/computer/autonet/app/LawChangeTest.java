@@ -211,7 +211,7 @@ class LawChangeTest {
         NetworkInfo network = Local.await(client.network(), SECONDS);
         ProcessId constitution = network.owned(Kind.CONSTITUTION, network.id());
         var amendment = new ConstitutionCommand.ProposeAmendment(
-                "Dearer work", "It is worth more.", "", new TreeMap<>(changes));
+                "Dearer work", "It is worth more.", "", new TreeMap<>(changes), Optional.empty(), Optional.empty());
         Local.await(client.submit(guardian, constitution, amendment), SECONDS);
         var opinion = new ConstitutionCommand.GiveOpinion(1, true, "So it is.");
         Receipt adopted = Local.await(client.submit(guardian, constitution, opinion), SECONDS);

@@ -129,7 +129,7 @@ class ExportEdgesTest {
                 holder,
                 account(0),
                 new AccountCommand.CreateUnder(
-                        1, new ProjectCommand.Found(scene.keys.get(0).identity(), terms)));
+                        1, new ProjectCommand.Found(scene.keys.get(0).identity(), terms), Amount.ZERO, Asset.ATN));
         Path folder = export(scene.network);
         assertThat(folder.resolve("blobs").resolve(model.toString())).hasBinaryContent(parameters);
         assertThat(problem(folder)).isEmpty();

@@ -1,5 +1,6 @@
 package computer.autonet.audit;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,7 +46,7 @@ class LawInExportsTest {
                 owner,
                 constitution,
                 new ConstitutionCommand.ProposeAmendment(
-                        "Dearer", "work", "", Tables.copyOf(Map.of("solver-stake", 60_000_000L))));
+                        "Dearer", "work", "", Tables.copyOf(Map.of("solver-stake", 60_000_000L)), Optional.empty(), Optional.empty()));
         network.submit(owner, constitution, new ConstitutionCommand.GiveOpinion(amendment, true, ""));
         network.nowMillis += network.genesis.law().get(Parameter.ENACTMENT_NOTICE);
         network.submit(
@@ -114,7 +115,7 @@ class LawInExportsTest {
         network.submit(
                 owner,
                 constitution,
-                new ConstitutionCommand.ProposeAmendment("Clarity", "Say it.", "", Tables.empty()));
+                new ConstitutionCommand.ProposeAmendment("Clarity", "Say it.", "", Tables.empty(), Optional.empty(), Optional.empty()));
         network.submit(owner, constitution, new ConstitutionCommand.GiveOpinion(1, false, ""));
         var slow = new RelayedLogs(network) {
             private boolean changed;

@@ -38,15 +38,7 @@ class OwnAssetTest {
     /** Signs the founding of an organisation in which ada decides alone. */
     private ProcessId found() {
         var charter = new Charter(
-                new Electorate.Named(),
-                new Procedure.Signatures(1, DAY),
-                0,
-                0,
-                Tables.empty(),
-                DAY,
-                Optional.empty(),
-                List.of(),
-                List.of());
+                new Electorate.Named(), new Procedure.Signatures(1, DAY), 0, 0, Tables.empty(), DAY, Optional.empty(), List.of(), List.of(), Optional.empty());
         Identity founder = ada.identity();
         var founding = new DaoCommand.Found(founder, "mint", "", charter, List.of(founder), ALL, Optional.empty());
         return network.submit(ada, network.account(ada), new AccountCommand.Create(founding))
@@ -95,7 +87,7 @@ class OwnAssetTest {
         var asset = new Asset(dao.hash());
         ProcessId treasury = network.owned(Kind.ACCOUNT, dao.hash());
         Amount five = new Amount(BigInteger.valueOf(5));
-        var credit = new AccountCommand.Credit(ben.identity().address(), five, asset);
+        var credit = new AccountCommand.Credit(ben.identity().address(), five, asset, Optional.empty());
         assertThat(network.bounced(treasury, network.account(ben), credit)).isEqualTo(Code.NOT_AUTHORISED);
         network.submit(ben, network.account(ben), new AccountCommand.Accept(List.of(dao.hash())));
         assertThat(network.state(network.account(ben), AccountState.class).accepted())

@@ -277,7 +277,7 @@ class PayingProgramsTest {
         ProcessId program = spawn(1);
         ProcessId other = spawn(2);
         var message = new ProgramRequest.Receive(
-                new Post(program.hash(), Bytes.EMPTY, List.of(), Bytes.EMPTY),
+                new Post(program.hash(), Bytes.EMPTY, List.of(), Bytes.EMPTY, Optional.empty(), Optional.empty()),
                 Optional.of(other.hash()),
                 Optional.empty());
         for (ProcessId liar : List.of(other, network.account(ALICE), network.owned(Kind.ACCOUNT, other.hash()))) {

@@ -291,7 +291,7 @@ class ProgramsTest {
                 Hash.digest("entry"),
                 1,
                 new Payload.Ask(
-                        new ProgramRequest.Deliver(new Post(program.hash(), Bytes.EMPTY, List.of(), Bytes.EMPTY))));
+                        new ProgramRequest.Deliver(new Post(program.hash(), Bytes.EMPTY, List.of(), Bytes.EMPTY, Optional.empty(), Optional.empty()))));
         assertThat(network.handle(program, letter)).isInstanceOf(Outcome.Early.class);
         network.settle();
         assertThat(state(program).answered()).isEqualTo(1_001);
@@ -526,7 +526,7 @@ class ProgramsTest {
     }
 
     private void pay(ProcessId program, String atn, String action) {
-        var post = new Post(program.hash(), Bytes.EMPTY, List.of(new Tag("Action", action)), Bytes.EMPTY);
+        var post = new Post(program.hash(), Bytes.EMPTY, List.of(new Tag("Action", action)), Bytes.EMPTY, Optional.empty(), Optional.empty());
         network.submit(
                 ALICE,
                 network.account(ALICE),

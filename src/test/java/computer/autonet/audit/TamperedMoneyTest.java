@@ -88,9 +88,9 @@ class TamperedMoneyTest extends Exported {
         Hash to = scene.keys.get(1).identity().address();
         assertThat(draft.events()).containsExactly(new AccountEvent.Sent(to, units(7), KernelNetwork.GOLD));
         List<AccountCommand.Credit> lies = List.of(
-                new AccountCommand.Credit(to, units(8), KernelNetwork.GOLD),
-                new AccountCommand.Credit(to, units(7), Asset.ATN),
-                new AccountCommand.Credit(to, units(7), new Asset(Hash.digest("silver"))));
+                new AccountCommand.Credit(to, units(8), KernelNetwork.GOLD, Optional.empty()),
+                new AccountCommand.Credit(to, units(7), Asset.ATN, Optional.empty()),
+                new AccountCommand.Credit(to, units(7), new Asset(Hash.digest("silver")), Optional.empty()));
         for (AccountCommand.Credit lie : lies) {
             Parcel sent = draft.outbox().get(0);
             reseal(

@@ -117,7 +117,7 @@ class HashesByHandTest {
 
     @Test
     void proc13Proc14AnEntrysHashIsThatOfItsPlaceAndOfItsStoredParts() {
-        var credit = new AccountCommand.Credit(ALICE.address(), Amount.ofTokens(2));
+        var credit = new AccountCommand.Credit(ALICE.address(), Amount.ofTokens(2), Asset.ATN, Optional.empty());
         var draft = new Draft(
                 0,
                 7,
@@ -183,14 +183,7 @@ class HashesByHandTest {
     @Test
     void proc16AStateRootIsTheHashOfTheRestAndOfTheTablesRoots() {
         var account = new AccountState(
-                Optional.of(ALICE.address()),
-                new Amount(BigInteger.valueOf(75)),
-                Tables.empty(),
-                0,
-                Tables.empty(),
-                1,
-                Tables.with(Tables.empty(), new Asset(Hash.digest("gold")), new Amount(BigInteger.valueOf(5))),
-                Tables.empty());
+                Optional.of(ALICE.address()), new Amount(BigInteger.valueOf(75)), Tables.empty(), 0, Tables.empty(), 1, Tables.with(Tables.empty(), new Asset(Hash.digest("gold")), new Amount(BigInteger.valueOf(5))), Tables.empty(), List.of());
         var state = new ProcessState<>(
                 ACCOUNT,
                 Law.FIRST,

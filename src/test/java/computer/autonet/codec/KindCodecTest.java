@@ -85,7 +85,7 @@ class KindCodecTest {
         var scores = new TreeMap<Identity, Long>();
         scores.put(ALICE, 10_000L);
         scores.put(BOB, 0L);
-        var vote = new Vote(scores, List.of(), List.of(), List.of(), Hash.digest("evidence"));
+        var vote = new Vote(List.of(), List.of(), scores, List.of(), List.of(), List.of(), List.of(), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty());
         var command = new TaskCommand.OpenVote(vote, Hash.digest("salt"));
         Optional<?> back = KindCodec.of(Kind.TASK).command("OpenVote", KindCodec.body(command));
         assertThat(back).hasValueSatisfying(c -> assertThat(c).isEqualTo(command));
@@ -107,7 +107,7 @@ class KindCodecTest {
                 atn,
                 new AccountCommand.Transfer(BOB.address(), Amount.ofTokens(1), GOLD),
                 new AccountCommand.TransferUnder(3, BOB.address(), Amount.ofTokens(1), GOLD),
-                new AccountCommand.Credit(BOB.address(), Amount.ofTokens(1), GOLD),
+                new AccountCommand.Credit(BOB.address(), Amount.ofTokens(1), GOLD, Optional.empty()),
                 new AccountCommand.GrantMandate(
                         new Mandate(BOB, List.of(Right.TRANSFER), Optional.empty(), Amount.ZERO, 0, 1, 0, GOLD), 0));
         for (AccountCommand command : commands) {
@@ -150,14 +150,7 @@ class KindCodecTest {
         var account = (AccountState) state.domain();
         for (var wrong : List.of(Map.of(Asset.ATN, Amount.ofTokens(1)), Map.of(GOLD, Amount.ZERO))) {
             assertThatThrownBy(() -> new AccountState(
-                            account.owner(),
-                            account.balance(),
-                            account.locks(),
-                            0,
-                            account.mandates(),
-                            1,
-                            new TreeMap<>(wrong),
-                            Tables.empty()))
+                            account.owner(), account.balance(), account.locks(), 0, account.mandates(), 1, new TreeMap<>(wrong), Tables.empty(), List.of()))
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }
@@ -171,7 +164,7 @@ class KindCodecTest {
         for (int i = 0; i <= AccountRules.MAX_ASSETS; i++) {
             Asset asset = i == 0 ? Asset.ATN : new Asset(Hash.digest("asset " + i));
             events.add(new AccountEvent.Sent(BOB.address(), most, asset));
-            var credit = new AccountCommand.Credit(BOB.address(), most, asset);
+            var credit = new AccountCommand.Credit(BOB.address(), most, asset, Optional.empty());
             parcels.add(new Parcel(ACCOUNT, Long.MAX_VALUE - i, new Payload.Ask(credit)));
         }
         var project = ProcessId.created(Kind.PROJECT, ACCOUNT, 3, 0);

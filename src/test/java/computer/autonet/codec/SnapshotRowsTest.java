@@ -1,5 +1,6 @@
 package computer.autonet.codec;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -44,7 +45,7 @@ class SnapshotRowsTest {
 
     private ProcessState<AccountState> state() {
         var account = new AccountState(
-                Optional.empty(), Amount.ZERO, Tables.empty(), 0, Tables.empty(), 1, assets, Tables.empty());
+                Optional.empty(), Amount.ZERO, Tables.empty(), 0, Tables.empty(), 1, assets, Tables.empty(), List.of());
         return new ProcessState<>(
                 ACCOUNT,
                 Law.FIRST,
@@ -86,7 +87,7 @@ class SnapshotRowsTest {
     private void change(int key, boolean add) {
         var sender = new Identity(Hash.digest("sender " + key));
         var place = new Owed(ACCOUNT, key);
-        var credit = new AccountCommand.Credit(Hash.digest("x"), Amount.ZERO, Asset.ATN);
+        var credit = new AccountCommand.Credit(Hash.digest("x"), Amount.ZERO, Asset.ATN, Optional.empty());
         nonces = add ? Tables.with(nonces, sender, (long) key) : Tables.without(nonces, sender);
         var asset = new Asset(sender.address());
         assets = add ? Tables.with(assets, asset, Amount.ofTokens(key)) : Tables.without(assets, asset);

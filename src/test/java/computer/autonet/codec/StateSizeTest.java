@@ -98,48 +98,13 @@ class StateSizeTest {
                 Optional.of(seated),
                 parties("aggregator", 64));
         var result = new TaskResult(
-                List.copyOf(truths.keySet()),
-                updates,
-                solvers,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                shares,
-                shares,
-                shares,
-                seats,
-                seats,
-                Optional.empty());
+                List.copyOf(truths.keySet()), updates, solvers, List.of(), List.of(), List.of(), List.of(), shares, shares, shares, seats, seats, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
         // A solver stands twice in a summary at most: accepted, and not averaged.
         ProjectState state = new ProjectState.Founded(
-                solvers.get(0),
-                terms,
-                new Escrow(Amount.ZERO, 1),
-                Tables.empty(),
-                Tables.empty(),
-                List.of(),
-                1,
-                0,
-                0,
-                new Stage.Averaging(running, result),
-                List.of(),
-                List.of(),
-                Collections.nCopies(ProjectState.Founded.MAX_TRUTHS, BLOB));
+                solvers.get(0), terms, new Escrow(Amount.ZERO, 1, 0), Tables.empty(), Tables.empty(), List.of(), 1, 0, 0, new Stage.Averaging(running, result), List.of(), List.of(), Collections.nCopies(ProjectState.Founded.MAX_TRUTHS, BLOB), Optional.empty(), Optional.empty(), Optional.empty(), false, Optional.empty(), Optional.empty());
         for (int round = 1; round <= ProjectTerms.MAX_ROUNDS; round++) {
             var summary = new RoundSummary(
-                    round,
-                    1,
-                    Hash.digest("r" + round),
-                    Optional.of(TASK),
-                    Optional.empty(),
-                    Optional.of(BLOB),
-                    solvers,
-                    solvers,
-                    List.of(),
-                    coordinators,
-                    List.of(),
-                    Amount.ofTokens(100));
+                    round, 1, Hash.digest("r" + round), Optional.of(TASK), Optional.empty(), Optional.of(BLOB), solvers, solvers, List.of(), coordinators, List.of(), Amount.ofTokens(100), Optional.empty());
             state = new ProjectEvent.AttemptEnded(summary, List.of()).evolve(state);
         }
         var founded = (ProjectState.Founded) state;

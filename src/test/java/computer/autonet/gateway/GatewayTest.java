@@ -303,7 +303,7 @@ class GatewayTest {
         submitAsAda(new AccountCommand.GrantMandate(mandate, 0));
         long number = accountOf(ADA).getAccount().getNextMandate() - 1;
         var create = new AccountCommand.CreateUnder(
-                number, new ProjectCommand.Found(ADA.identity(), Settlers.terms("theirs")));
+                number, new ProjectCommand.Found(ADA.identity(), Settlers.terms("theirs")), Amount.ZERO, Asset.ATN);
         Receipt receipt = await(node.client.submit(request(sign(holder, account(ADA), create, 1, soon()))))
                 .getReceipt();
         assertThat(receipt.getCreatedList()).hasSize(1);

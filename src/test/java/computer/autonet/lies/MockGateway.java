@@ -1,5 +1,6 @@
 package computer.autonet.lies;
 
+import computer.autonet.protocol.storage.Zones;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import computer.autonet.app.bench.sim.SimulatedGateway;
@@ -321,7 +322,7 @@ final class MockGateway extends SimulatedGateway {
                 .toList();
         return SpreadBlob.newBuilder()
                 .setId(Ids.bytes(id.hash()))
-                .setRoot(Ids.bytes(new Manifest(id, new Layout(content.length, policy), shards).root()))
+                .setRoot(Ids.bytes(new Manifest(id, new Layout(content.length, policy).size(), new Layout(content.length, policy), shards, List.of(), Zones.ANY).root()))
                 .setSize(content.length)
                 .setStored(content.length)
                 .setData(policy.data())

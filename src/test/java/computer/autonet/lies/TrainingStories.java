@@ -455,7 +455,7 @@ final class TrainingStories {
         EncodedExamples testRows = EncodedExamples.parse(new WorkFolder(run.folder.resolve("run/bounty"))
                 .load("test-rows-" + project.hash())
                 .orElseThrow());
-        var rows = new ParticipantConfig.Data(run.expand("~/private.csv"), 1, 0, 1, "iid");
+        var rows = new ParticipantConfig.Data(run.expand("~/private.csv"), 1, 0, 1, "iid", false, false);
         try (var others = new Worker(run, run.othersClient(), List.of());
                 var holder = new Worker(
                         run,

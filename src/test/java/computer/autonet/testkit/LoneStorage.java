@@ -1,5 +1,6 @@
 package computer.autonet.testkit;
 
+import java.util.Optional;
 import computer.autonet.adapter.blob.ReadBlobs;
 import computer.autonet.adapter.blob.RecordFolder;
 import computer.autonet.adapter.blob.ShardFolder;
@@ -38,7 +39,7 @@ public record LoneStorage(Overlay overlay, BlobAccess access, KeptShards shards)
             ActorSystem<?> system, Path folder, Blobs blobs, Hash network, ProcessAccess processes, InstantSource clock)
             throws IOException {
         var self =
-                new Self(Ed25519Key.ofSeed(Hash.digest("lone").toArray()), network, new HostPort("127.0.0.1", 0), "");
+                new Self(Ed25519Key.ofSeed(Hash.digest("lone").toArray()), network, new HostPort("127.0.0.1", 0), "", Optional.empty());
         Overlay overlay = Overlay.start(
                 system,
                 "overlay",

@@ -62,7 +62,7 @@ public record TinyGrpo(SavedModel initial, ImportedData data, EnvironmentModel m
                 .open(EnvironmentRuntime.installed().lua(generator), settings.gas());
         SavedModel language = TaskImporter.withNewAdapter(
                 PretrainedDecoder.fetch(base.toString(), note -> {}),
-                new ModelDesigner.Choice(Optional.empty(), 0, Optional.empty(), 1));
+                new ModelDesigner.Choice(Optional.empty(), 0, Optional.empty(), 1, List.of()));
         try (var importer = new TaskImporter(language, TaskImporter.Source.ENVIRONMENT, Optional.of(settings.chat()))) {
             TaskImporter.Imported imported = importer.encode(
                     TaskSplit.generate(environment, environment.describe().levels(), tasks, 1),

@@ -68,7 +68,7 @@ public final class WorkingNode implements AutoCloseable {
         List<ParticipantConfig> jobs = new ArrayList<>();
         for (String name : PARTICIPANTS) {
             node.keys().add(name, key(name));
-            var data = new ParticipantConfig.Data("digits", 1, jobs.size() % 2, 2, "iid");
+            var data = new ParticipantConfig.Data("digits", 1, jobs.size() % 2, 2, "iid", false, false);
             jobs.add(ParticipantConfig.of(
                     ParticipantConfig.role(name.replaceFirst("-.*", "")), name, Stake.USUAL, Optional.of(data)));
         }

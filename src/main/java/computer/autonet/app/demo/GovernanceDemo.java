@@ -1,5 +1,6 @@
 package computer.autonet.app.demo;
 
+import computer.autonet.protocol.proposal.Remark;
 import computer.autonet.audit.AuditReport;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;
@@ -157,7 +158,7 @@ final class GovernanceDemo {
                 "assembly",
                 Citizens.charter(
                         new Electorate.Stakers(deposit),
-                        new Procedure.Vote(2_000, voting.toMillis(), 1_000, 200_000, 500_001, true)),
+                        new Procedure.Vote(2_000, voting.toMillis(), 1_000, 200_000, 500_001, true, false)),
                 List.of(),
                 FUND);
         long now = Citizens.await(people.node().client().network()).nowMillis();
@@ -180,7 +181,7 @@ final class GovernanceDemo {
                 "ann",
                 people.constitution(),
                 new ConstitutionCommand.ProposeAmendment(
-                        "Governor", "The assembly may change the law.", "", Tables.empty(), Optional.of(dao)));
+                        "Governor", "The assembly may change the law.", "", Tables.empty(), Optional.of(dao), Optional.empty()));
         people.act("ann", people.constitution(), new ConstitutionCommand.GiveOpinion(1, true, ""));
         people.say("    the guardians let it change the protocol parameters");
         return dao;
@@ -221,7 +222,7 @@ final class GovernanceDemo {
         people.act(
                 name,
                 proposal,
-                new ProposalCommand.Post(remark, 0, book.entry(people.who(name)).orElseThrow()));
+                new ProposalCommand.Post(remark, 0, book.entry(people.who(name)).orElseThrow(), Remark.Side.NEITHER));
         people.say("    %-5s says: %s", name, remark);
     }
 

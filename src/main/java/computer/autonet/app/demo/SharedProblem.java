@@ -1,5 +1,6 @@
 package computer.autonet.app.demo;
 
+import java.util.Optional;
 import static computer.autonet.app.demo.Citizens.PATIENCE_MILLIS;
 
 import computer.autonet.base.Amount;
@@ -83,16 +84,11 @@ final class SharedProblem {
         List<Piece> pieces = new ArrayList<>();
         for (int part = 0; part < PARTS; part++) {
             pieces.add(new Piece(
-                    "images " + (part * PART + 1) + " to " + (part + 1) * PART,
-                    "Add up each pixel of the images of each digit, and count them.",
-                    digits.size(),
-                    0,
-                    List.of(),
-                    Amount.ofTokens(1)));
+                    "images " + (part * PART + 1) + " to " + (part + 1) * PART, "Add up each pixel of the images of each digit, and count them.", digits.size(), 0, List.of(), Amount.ofTokens(1), ""));
         }
         var terms = new ProblemTerms(
                 OWNERS.size(), Amount.ofTokens(2), PATIENCE_MILLIS, PATIENCE_MILLIS, 10 * PATIENCE_MILLIS);
-        var plan = new Plan("Digits", "", pieces, Reducer.SUM, terms);
+        var plan = new Plan("Digits", "", pieces, Reducer.SUM, terms, Optional.empty());
         return people.create("dana", new ProblemCommand.Pose(people.who("dana"), plan), plan.cost());
     }
 

@@ -536,7 +536,7 @@ public final class DaoCommands implements Runnable {
                         signer,
                         dao,
                         (session, id) -> new MemberIds(session).register(id, person, output))
-                : act(output, gateway, signer, dao, new DaoCommand.Register(identity(signer, person)));
+                : act(output, gateway, signer, dao, new DaoCommand.Register(identity(signer, person), Optional.empty()));
     }
 
     @Command(

@@ -206,7 +206,7 @@ public final class JurorView implements PersonalView {
                     subject,
                     text,
                     List.of("The statement is public, and stays in the log."),
-                    () -> session.submit(key, id, new TrialCommand.Submit(text, Optional.empty())));
+                    () -> session.submit(key, id, new TrialCommand.Submit(text, Optional.empty(), false)));
         }
         if (action.equals(STATE)) {
             return answeringOrganisation()

@@ -144,19 +144,12 @@ final class MarketCreateCommand implements Callable<Integer> {
             }
             ProcessId courtId = chosenCourt(session);
             var terms = new MarketTerms(
-                    projectId,
-                    courtId,
-                    share,
-                    beneficiary
+                    projectId, courtId, share, beneficiary
                             .or(() -> state.owner().equals(key.identity())
                                     ? Optional.empty()
                                     : owningOrganisation(session, state))
-                            .orElse(key.identity().address()),
-                    address.map(
-                            token -> new ChainBeneficiary(bridge.find(session).id(), token)),
-                    deterrentStake(session, courtId, members),
-                    answerMillis,
-                    windowMillis);
+                            .orElse(key.identity().address()), address.map(
+                            token -> new ChainBeneficiary(bridge.find(session).id(), token)), deterrentStake(session, courtId, members), answerMillis, windowMillis, Optional.empty(), false, List.of(), Optional.empty());
             Law law = session.await(session.client().law());
             output.print(MarketReport.of(MarketClient.create(
                     session.client(), key, priced(terms.withMembers(members).withBlobsIfEnacted(law), state, law))));

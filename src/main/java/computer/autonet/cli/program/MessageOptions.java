@@ -65,7 +65,7 @@ public final class MessageOptions {
 
     /** A message that goes with money. */
     Post post(Hash program) {
-        return new Post(program, anchor(), marked(), data());
+        return new Post(program, anchor(), marked(), data(), Optional.empty(), Optional.empty());
     }
 
     /** The tags of a message, with those of the protocol. */

@@ -375,20 +375,6 @@ final class NewProjectOptions {
                 standard.segmentSteps(),
                 standard.manifest());
         return new ProjectTerms(
-                name,
-                recipe,
-                start.parameters(),
-                rounds,
-                perRound,
-                training.solvers,
-                training.coordinators,
-                truths,
-                named,
-                attempts,
-                phases(recipe, law, progress),
-                privateData,
-                samples,
-                Objects.requireNonNullElse(workPay, privateData ? 0 : ProjectTerms.USUAL_SHARE),
-                Objects.requireNonNullElse(privateWeight, privateData ? ProjectTerms.USUAL_SHARE : 0));
+                name, recipe, start.parameters(), rounds, perRound, training.solvers, training.coordinators, truths, named, attempts, phases(recipe, law, progress), privateData, samples, Objects.requireNonNullElse(workPay, privateData ? 0 : ProjectTerms.USUAL_SHARE), Objects.requireNonNullElse(privateWeight, privateData ? ProjectTerms.USUAL_SHARE : 0), Optional.empty(), Optional.empty());
     }
 }

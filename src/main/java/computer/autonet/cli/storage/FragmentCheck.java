@@ -1,5 +1,6 @@
 package computer.autonet.cli.storage;
 
+import computer.autonet.protocol.storage.Zones;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.client.RefusedException;
@@ -31,16 +32,7 @@ final class FragmentCheck extends OutputStream {
             var layout = new Layout(form.getSize(), AgreementGroup.policy(form));
             this.encoder = new StripeEncoder(
                     new Claim(
-                            payer.key().identity(),
-                            Optional.empty(),
-                            id,
-                            layout.size(),
-                            Optional.of(layout.policy()),
-                            0,
-                            Optional.empty(),
-                            0,
-                            Bytes.EMPTY,
-                            form.getCutsList()),
+                            payer.key().identity(), Optional.empty(), id, layout.size(), Optional.of(layout.policy()), 0, Optional.empty(), 0, Bytes.EMPTY, form.getCutsList(), Zones.ANY, false),
                     compression);
         } catch (IllegalArgumentException e) {
             throw session.client().lie("shows an impossible layout for blob " + id + " (" + e.getMessage() + ")");

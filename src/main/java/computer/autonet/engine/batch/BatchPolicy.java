@@ -40,17 +40,6 @@ public record BatchPolicy(
         PROJECT
     }
 
-    public BatchPolicy(
-            Amount budget,
-            Optional<Amount> maxPrice,
-            Market market,
-            Optional<Amount> usualPrice,
-            OptionalLong check,
-            boolean keepGoing,
-            long pieceMillis) {
-        this(budget, maxPrice, market, usualPrice, check, keepGoing, pieceMillis, 0);
-    }
-
     /** BATCH-15: the unit of a new market's deadlines, and of the waits for providers and for their first answers. */
     public long startMillis() {
         return Math.max(pieceMillis, modelMillis);

@@ -19,11 +19,6 @@ public record StateServer(List<? extends SnapshotStore> sources, ProofSource pro
 
     private static final Logger LOG = LoggerFactory.getLogger(StateServer.class);
 
-    /** Serves snapshots only. */
-    public StateServer(List<? extends SnapshotStore> sources) {
-        this(sources, new ProofSource());
-    }
-
     /** Blocks on the disk. A store that cannot be read answers like an empty one. */
     public GetCertifiedStateResponse answer(GetCertifiedStateRequest request) {
         var response = GetCertifiedStateResponse.newBuilder().setSources(sources.size());

@@ -38,9 +38,6 @@ record ClippedGradient(DenseNetwork network, ExampleSchema.Target target, double
     /** Gives the inputs of the rows with some indices, and the class or standardized value of a row, and its weight after clipping. */
     record Examples(
             int count, Function<int[], FloatMatrix> inputs, IntToDoubleFunction targets, IntToDoubleFunction weights) {
-        Examples(int count, Function<int[], FloatMatrix> inputs, IntToDoubleFunction targets) {
-            this(count, inputs, targets, row -> 1);
-        }
     }
 
     /** One layer's input, and the gradient of the losses by its output. */

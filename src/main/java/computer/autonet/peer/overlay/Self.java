@@ -13,10 +13,6 @@ import java.util.Optional;
  * @param beacon that gave it its place; none for a node of the cluster
  */
 public record Self(Ed25519Key key, Hash network, HostPort address, String zone, Optional<Hash> beacon) {
-    /** A node of the cluster. */
-    public Self(Ed25519Key key, Hash network, HostPort address, String zone) {
-        this(key, network, address, zone, Optional.empty());
-    }
 
     Self at(HostPort other) {
         return new Self(key, network, other, zone, beacon);

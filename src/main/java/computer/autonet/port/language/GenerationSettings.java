@@ -35,18 +35,7 @@ public record GenerationSettings(
 
     public GenerationSettings(
             int maxTokens, double temperature, double topP, long seed, List<String> stop, int topLogprobs) {
-        this(maxTokens, temperature, topP, seed, stop, topLogprobs, LogitAdjustments.NONE);
-    }
-
-    public GenerationSettings(
-            int maxTokens,
-            double temperature,
-            double topP,
-            long seed,
-            List<String> stop,
-            int topLogprobs,
-            LogitAdjustments adjustments) {
-        this(maxTokens, temperature, topP, seed, stop, topLogprobs, adjustments, SamplingControls.NONE);
+        this(maxTokens, temperature, topP, seed, stop, topLogprobs, LogitAdjustments.NONE, SamplingControls.NONE);
     }
 
     public GenerationSettings withSeed(long other) {

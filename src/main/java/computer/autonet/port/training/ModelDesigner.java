@@ -28,10 +28,6 @@ public interface ModelDesigner {
             this(model, loraRank, from, seed, trainable, List.of());
         }
 
-        public Choice(Optional<String> model, int loraRank, Optional<Path> from, long seed) {
-            this(model, loraRank, from, seed, List.of());
-        }
-
         public Choice withModel(Optional<String> other) {
             return new Choice(other, loraRank, from, seed, trainable, loraTargets);
         }
@@ -44,9 +40,6 @@ public interface ModelDesigner {
             Optional<String> text,
             Optional<Integer> imageSize,
             Optional<Integer> maxTokens) {
-        public SampleData(Path path, Optional<String> label, Optional<String> text) {
-            this(path, label, text, Optional.empty(), Optional.empty());
-        }
     }
 
     /**

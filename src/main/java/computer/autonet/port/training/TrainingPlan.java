@@ -53,22 +53,10 @@ public record TrainingPlan(
         }
     }
 
-    /** A plan without level weights. */
-    public TrainingPlan(
-            ModelDefinition model,
-            long seed,
-            int steps,
-            int batch,
-            int learningRateMicros,
-            int segmentSteps,
-            Optimization optimization) {
-        this(model, seed, steps, batch, learningRateMicros, segmentSteps, optimization, List.of());
-    }
-
     /** A plan for plain averaging. */
     public TrainingPlan(
             ModelDefinition model, long seed, int steps, int batch, int learningRateMicros, int segmentSteps) {
-        this(model, seed, steps, batch, learningRateMicros, segmentSteps, Optimization.PLAIN);
+        this(model, seed, steps, batch, learningRateMicros, segmentSteps, Optimization.PLAIN, List.of());
     }
 
     /** With a point after every {@value #STANDARD_SEGMENT} steps. */

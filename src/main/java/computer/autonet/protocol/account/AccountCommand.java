@@ -118,10 +118,6 @@ public sealed interface AccountCommand extends Command {
     /** Signed by a mandate's holder: founds a process that the account's owner owns. */
     record CreateUnder(long mandate, Command founding, Amount amount, Asset asset)
             implements AccountCommand, Act, Creation {
-        /** With nothing locked. */
-        public CreateUnder(long mandate, Command founding) {
-            this(mandate, founding, Amount.ZERO, Asset.ATN);
-        }
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -238,16 +234,6 @@ public sealed interface AccountCommand extends Command {
         /** Of money without a lock time. */
         public Credit(Hash owner, Amount amount, Asset asset, Optional<Command> act) {
             this(owner, amount, asset, act, Optional.empty());
-        }
-
-        /** Of ATN. */
-        public Credit(Hash owner, Amount amount) {
-            this(owner, amount, Asset.ATN);
-        }
-
-        /** Of money alone. */
-        public Credit(Hash owner, Amount amount, Asset asset) {
-            this(owner, amount, asset, Optional.empty());
         }
 
         @Override

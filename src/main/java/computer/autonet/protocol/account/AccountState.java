@@ -45,22 +45,9 @@ public record AccountState(
         }
     }
 
-    /** One that takes no asset of an organisation. */
-    public AccountState(
-            Optional<Hash> owner,
-            Amount balance,
-            SortedMap<Long, Lock> locks,
-            long nextLock,
-            SortedMap<Long, Grant> mandates,
-            long nextMandate,
-            SortedMap<Asset, Amount> assets,
-            SortedMap<KeyUse, KeyHistory> keys) {
-        this(owner, balance, locks, nextLock, mandates, nextMandate, assets, keys, List.of());
-    }
-
     /** An account in which nothing but this has happened. */
     static AccountState opened(Optional<Hash> owner, Amount balance, SortedMap<Asset, Amount> assets) {
-        return new AccountState(owner, balance, Tables.empty(), 0, Tables.empty(), 1, assets, Tables.empty());
+        return new AccountState(owner, balance, Tables.empty(), 0, Tables.empty(), 1, assets, Tables.empty(), List.of());
     }
 
     /** The free balance of an asset. */

@@ -25,21 +25,10 @@ public record Lock(
         boolean released,
         Optional<Hash> beacon,
         Optional<ReusedStake> reused) {
-    /** A lock that was funded from the balance alone. */
-    public Lock(
-            ProcessId holder,
-            String purpose,
-            Asset asset,
-            Amount amount,
-            long untilMillis,
-            boolean released,
-            Optional<Hash> beacon) {
-        this(holder, purpose, asset, amount, untilMillis, released, beacon, Optional.empty());
-    }
 
     /** A new one. */
     public Lock(ProcessId holder, String purpose, Asset asset, Amount amount, long untilMillis) {
-        this(holder, purpose, asset, amount, untilMillis, false, Optional.empty());
+        this(holder, purpose, asset, amount, untilMillis, false, Optional.empty(), Optional.empty());
     }
 
     Lock less(Amount taken) {
@@ -47,7 +36,7 @@ public record Lock(
     }
 
     Lock released(long freeMillis) {
-        return new Lock(holder, purpose, asset, amount, freeMillis, true, beacon);
+        return new Lock(holder, purpose, asset, amount, freeMillis, true, beacon, Optional.empty());
     }
 
     Lock stamped(Hash first) {

@@ -48,68 +48,6 @@ public record AggregationTerms(
         aggregators = List.copyOf(aggregators);
     }
 
-    /** For a project without a quorum. */
-    public AggregationTerms(
-            ProcessId project,
-            ProcessId task,
-            Hash reference,
-            int round,
-            Recipe recipe,
-            List<Update> updates,
-            List<Seat> certifiers,
-            List<Identity> reserves,
-            SortedMap<Identity, Amount> weights,
-            List<Identity> aggregators,
-            long sealMillis,
-            long openMillis,
-            boolean challengeable) {
-        this(
-                project,
-                task,
-                reference,
-                round,
-                recipe,
-                updates,
-                certifiers,
-                reserves,
-                weights,
-                aggregators,
-                sealMillis,
-                openMillis,
-                challengeable,
-                Optional.empty());
-    }
-
-    /** For a project without challenge terms. */
-    public AggregationTerms(
-            ProcessId project,
-            ProcessId task,
-            Hash reference,
-            int round,
-            Recipe recipe,
-            List<Update> updates,
-            List<Seat> certifiers,
-            List<Identity> reserves,
-            SortedMap<Identity, Amount> weights,
-            List<Identity> aggregators,
-            long sealMillis,
-            long openMillis) {
-        this(
-                project,
-                task,
-                reference,
-                round,
-                recipe,
-                updates,
-                certifiers,
-                reserves,
-                weights,
-                aggregators,
-                sealMillis,
-                openMillis,
-                false);
-    }
-
     /** AGG-07: what a seat or a reserve weighs in a dispute. */
     Amount weight(Identity coordinator) {
         return weights.isEmpty() ? Amount.ofTokens(1) : Tables.at(weights, coordinator);

@@ -17,11 +17,6 @@ public record KeptBlob(Hash manifest, long chunks, List<Integer> shards) {
         shards = List.copyOf(shards);
     }
 
-    /** One whose shards are at the places in their own order. */
-    public KeptBlob(Hash manifest, long chunks) {
-        this(manifest, chunks, List.of());
-    }
-
     /** AGREE-09: the one that whoever takes a place keeps. */
     public int shardAt(int place) {
         return shards.isEmpty() ? place : shards.get(place);

@@ -21,21 +21,12 @@ public record AutoidState(
         SortedMap<Long, IdPayment> payments,
         Optional<IdSweep> sweep) {
     public static final AutoidState NONE =
-            new AutoidState(Optional.empty(), Tables.empty(), Tables.empty(), Tables.empty());
+            new AutoidState(Optional.empty(), Tables.empty(), Tables.empty(), Tables.empty(), Optional.empty());
 
     public AutoidState {
         rows = Tables.copyOf(rows);
         keys = Tables.copyOf(keys);
         payments = Tables.copyOf(payments);
-    }
-
-    /** Without a sweep. */
-    public AutoidState(
-            Optional<Identity> recovery,
-            SortedMap<Hash, IdRow> rows,
-            SortedMap<Identity, String> keys,
-            SortedMap<Long, IdPayment> payments) {
-        this(recovery, rows, keys, payments, Optional.empty());
     }
 
     public Optional<IdLineage> lineage(String path) {

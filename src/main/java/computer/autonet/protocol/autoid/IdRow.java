@@ -32,32 +32,10 @@ public record IdRow(
         watchers = List.copyOf(watchers);
     }
 
-    /** Without watchers. */
-    public IdRow(
-            String path,
-            String label,
-            HolderKind kind,
-            boolean issuer,
-            IdCredential credential,
-            int revokedBy,
-            long recoveredSlot,
-            Optional<IdAllowance> allowance,
-            List<PeerAuthorization> authorizations) {
-        this(path, label, kind, issuer, credential, revokedBy, recoveredSlot, allowance, authorizations, List.of());
-    }
-
     /** A row without a certificate. */
     public static IdRow of(String path, String label, HolderKind kind, boolean issuer, Bytes key) {
         return new IdRow(
-                path,
-                label,
-                kind,
-                issuer,
-                new IdCredential(key, Bytes.EMPTY, List.of(), 0, 0),
-                0,
-                0,
-                Optional.empty(),
-                List.of());
+                path, label, kind, issuer, new IdCredential(key, Bytes.EMPTY, List.of(), 0, 0), 0, 0, Optional.empty(), List.of(), List.of());
     }
 
     /** The identity of the current key. */

@@ -55,23 +55,7 @@ public record BridgeState(
     private static final long LOST_MILLIS = Duration.ofDays(30).toMillis();
 
     public static final BridgeState NONE = new BridgeState(
-            Optional.empty(),
-            Optional.empty(),
-            new BridgeMembers(new SignerSet(0, List.of()), List.of(), List.of()),
-            List.of(),
-            0,
-            Amount.ZERO,
-            0,
-            false,
-            Optional.empty(),
-            false,
-            false,
-            Tables.empty(),
-            Tables.empty(),
-            Tables.empty(),
-            Tables.empty(),
-            Tables.empty(),
-            Tables.empty());
+            Optional.empty(), Optional.empty(), new BridgeMembers(new SignerSet(0, List.of()), List.of(), List.of()), List.of(), 0, Amount.ZERO, 0, false, Optional.empty(), false, false, Tables.empty(), Tables.empty(), Tables.empty(), Tables.empty(), Tables.empty(), Tables.empty(), Optional.empty(), Optional.empty());
 
     public BridgeState {
         votes = List.copyOf(votes);
@@ -81,88 +65,6 @@ public record BridgeState(
         rounds = Tables.copyOf(rounds);
         latestRounds = Tables.copyOf(latestRounds);
         checkpoints = Tables.copyOf(checkpoints);
-    }
-
-    /** A state with all rows. */
-    public BridgeState(
-            Optional<Identity> owner,
-            Optional<BridgeTerms> terms,
-            BridgeMembers members,
-            List<SignerVote> votes,
-            long nextEvent,
-            Amount reserve,
-            long dueMillis,
-            boolean open,
-            Optional<Attestation.Checkpoint> signed,
-            boolean discredited,
-            boolean closed,
-            SortedMap<Long, Payment> deposits,
-            SortedMap<Hash, Amount> deferred,
-            SortedMap<Long, BridgeWithdrawal> withdrawals,
-            SortedMap<Long, FinalRound> rounds,
-            SortedMap<Hash, Integer> latestRounds,
-            SortedMap<Long, AnchoredCheckpoint> checkpoints,
-            Optional<WithdrawalFrontier> frontier) {
-        this(
-                owner,
-                terms,
-                members,
-                votes,
-                nextEvent,
-                reserve,
-                dueMillis,
-                open,
-                signed,
-                discredited,
-                closed,
-                deposits,
-                deferred,
-                withdrawals,
-                rounds,
-                latestRounds,
-                checkpoints,
-                frontier,
-                Optional.empty());
-    }
-
-    /** A state without a frontier. */
-    public BridgeState(
-            Optional<Identity> owner,
-            Optional<BridgeTerms> terms,
-            BridgeMembers members,
-            List<SignerVote> votes,
-            long nextEvent,
-            Amount reserve,
-            long dueMillis,
-            boolean open,
-            Optional<Attestation.Checkpoint> signed,
-            boolean discredited,
-            boolean closed,
-            SortedMap<Long, Payment> deposits,
-            SortedMap<Hash, Amount> deferred,
-            SortedMap<Long, BridgeWithdrawal> withdrawals,
-            SortedMap<Long, FinalRound> rounds,
-            SortedMap<Hash, Integer> latestRounds,
-            SortedMap<Long, AnchoredCheckpoint> checkpoints) {
-        this(
-                owner,
-                terms,
-                members,
-                votes,
-                nextEvent,
-                reserve,
-                dueMillis,
-                open,
-                signed,
-                discredited,
-                closed,
-                deposits,
-                deferred,
-                withdrawals,
-                rounds,
-                latestRounds,
-                checkpoints,
-                Optional.empty());
     }
 
     public BridgeContracts contracts() {

@@ -56,30 +56,6 @@ public record Charter(
         moderators = List.copyOf(moderators);
     }
 
-    /** Without judges. */
-    public Charter(
-            Electorate electorate,
-            Procedure procedure,
-            long delayMillis,
-            long changeDelayMillis,
-            SortedMap<Asset, Amount> spending,
-            long spendingMillis,
-            Optional<VetoRight> veto,
-            List<String> topics,
-            List<Identity> moderators) {
-        this(
-                electorate,
-                procedure,
-                delayMillis,
-                changeDelayMillis,
-                spending,
-                spendingMillis,
-                veto,
-                topics,
-                moderators,
-                Optional.empty());
-    }
-
     /** Why the network's rules are too old for this charter. */
     public Optional<Refusal> unsupported(Law law) {
         return judges.flatMap(court -> RulesFeature.CHARTER_JUDGES.unlessEnacted(law));

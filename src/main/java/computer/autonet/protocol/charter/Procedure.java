@@ -39,17 +39,6 @@ public sealed interface Procedure {
         /** How often a vote can be prolonged because its result changed late; whoever keeps changing it gets nothing. */
         static final int PROLONGATIONS = 4;
 
-        /** Without a debate. */
-        public Vote(
-                long discussionMillis,
-                long votingMillis,
-                long steadyMillis,
-                long quorum,
-                long threshold,
-                boolean delegation) {
-            this(discussionMillis, votingMillis, steadyMillis, quorum, threshold, delegation, false);
-        }
-
         /** How long members can vote at most. */
         public long longestVoteMillis() {
             return votingMillis + PROLONGATIONS * steadyMillis;

@@ -42,11 +42,7 @@ public final class CommitteeRules implements Rules<CommitteeState, CommitteeComm
     @Override
     public CommitteeState initial(ProcessId id, Genesis genesis) {
         return new CommitteeState(
-                Tables.empty(),
-                Beacon.origin(genesis.networkId()),
-                Tables.empty(),
-                Optional.empty(),
-                Certification.NONE);
+                Tables.empty(), Beacon.origin(genesis.networkId()), Tables.empty(), Optional.empty(), Certification.NONE, Optional.empty());
     }
 
     @Override

@@ -44,16 +44,6 @@ public record CommitteeState(
         waiting = Tables.copyOf(waiting);
     }
 
-    /** A committee that has not begun to count its validators' pay. */
-    public CommitteeState(
-            SortedMap<Identity, Member> members,
-            Beacon beacon,
-            SortedMap<ProcessId, Waiting> waiting,
-            Optional<Collection> collection,
-            Certification certification) {
-        this(members, beacon, waiting, collection, certification, Optional.empty());
-    }
-
     /**
      * A member and its stake.
      *

@@ -66,21 +66,6 @@ public sealed interface ConstitutionCommand extends Command {
             this(title, text, amends, changes, governor, court, Optional.empty());
         }
 
-        /** Leaves it as it is who may change the law, and who judges texts. */
-        public ProposeAmendment(String title, String text, String amends, SortedMap<String, Long> changes) {
-            this(title, text, amends, changes, Optional.empty());
-        }
-
-        /** Leaves it as it is who judges texts. */
-        public ProposeAmendment(
-                String title,
-                String text,
-                String amends,
-                SortedMap<String, Long> changes,
-                Optional<ProcessId> governor) {
-            this(title, text, amends, changes, governor, Optional.empty());
-        }
-
         /** What somebody signs who is no guardian. */
         public AccountCommand.Lock paid(ProcessId constitution, Amount fee, long nowMillis) {
             return new AccountCommand.Lock(
@@ -222,10 +207,6 @@ public sealed interface ConstitutionCommand extends Command {
     record Ban(ProcessId project, ProcessId trial, List<Payment> fees) implements ConstitutionCommand {
         public Ban {
             fees = List.copyOf(fees);
-        }
-
-        public Ban(ProcessId project, ProcessId trial) {
-            this(project, trial, List.of());
         }
 
         @Override

@@ -103,9 +103,6 @@ public sealed interface ConstitutionEvent extends Event {
      * @param amendments as in {@link Citation}
      */
     record Referred(long knownMillis, String amendments) implements ConstitutionEvent {
-        public Referred(long knownMillis) {
-            this(knownMillis, "");
-        }
 
         @Override
         public ConstitutionState evolve(ConstitutionState state) {

@@ -43,19 +43,6 @@ public record ConstitutionState(
         banned = List.copyOf(banned);
     }
 
-    /** Without banned projects. */
-    public ConstitutionState(
-            List<String> principles,
-            SortedMap<Long, Amendment> amendments,
-            Law first,
-            SortedMap<Long, Law> enacted,
-            Optional<ProcessId> governor,
-            boolean membersDecide,
-            Optional<ProcessId> court,
-            long courtMillis) {
-        this(principles, amendments, first, enacted, governor, membersDecide, court, courtMillis, List.of());
-    }
-
     /** REPORT-01: the appointed court, or else the network's own (COURT-11). */
     Optional<ProcessId> reportCourt(Genesis genesis) {
         return court.isEmpty() && RulesFeature.NETWORK_COURT.isEnacted(genesis.law())

@@ -132,21 +132,9 @@ public sealed interface CourtCommand extends Command {
             images = List.copyOf(images);
         }
 
-        /** Without images, and with a text that judges need not recompute. */
-        public Claim(
-                String question,
-                String text,
-                List<Hash> parties,
-                List<Ruling> rulings,
-                Amount sum,
-                Optional<Backing> backing,
-                boolean confidential) {
-            this(question, text, parties, rulings, sum, backing, confidential, List.of(), false);
-        }
-
         /** As a signer writes it. */
         public Claim(String question, String text, List<Hash> parties, List<Ruling> rulings, Amount sum) {
-            this(question, text, parties, rulings, sum, Optional.empty(), false);
+            this(question, text, parties, rulings, sum, Optional.empty(), false, List.of(), false);
         }
 
         /** The same, tried in private. */
@@ -261,10 +249,6 @@ public sealed interface CourtCommand extends Command {
         public Settle {
             panels = List.copyOf(panels);
             abstainers = List.copyOf(abstainers);
-        }
-
-        public Settle(long number, int ruling, List<Panel> panels) {
-            this(number, ruling, panels, List.of());
         }
 
         /** The panels without the abstainers' seats. */

@@ -102,10 +102,6 @@ public sealed interface CourtEvent extends Event {
             abstainers = List.copyOf(abstainers);
         }
 
-        public Settled(long number, List<Identity> losers, List<Identity> winners, Amount lost) {
-            this(number, losers, winners, lost, List.of());
-        }
-
         @Override
         public Founded evolve(Founded state) {
             return state.freed(losers, lost)

@@ -83,15 +83,7 @@ final class Dispute {
         return new Filing(
                 claim.question(),
                 new Matter(
-                        context.self(),
-                        state.nextTrial(),
-                        parties,
-                        claim.question(),
-                        claim.text(),
-                        claim.rulings(),
-                        state.terms(),
-                        claim.confidential(),
-                        claim.recomputed()),
+                        context.self(), state.nextTrial(), parties, claim.question(), claim.text(), claim.rulings(), state.terms(), claim.confidential(), claim.recomputed(), Optional.empty(), Optional.empty()),
                 parties,
                 claim.sum(),
                 Fund.of(lock),

@@ -51,108 +51,6 @@ public record Docket(
         seated = List.copyOf(seated);
     }
 
-    /** Without an appeal to named jurors. */
-    public Docket(
-            ProcessId trial,
-            String question,
-            List<Hash> parties,
-            List<Ruling> rulings,
-            Amount sum,
-            List<Fund> funds,
-            List<Identity> seated,
-            long askedMillis,
-            boolean over,
-            Optional<Hash> text,
-            long raisedMillis,
-            Optional<ProcessId> proposal,
-            boolean confidential,
-            Optional<ReferredChallenge> challenge,
-            Optional<ReportedProject> report) {
-        this(
-                trial,
-                question,
-                parties,
-                rulings,
-                sum,
-                funds,
-                seated,
-                askedMillis,
-                over,
-                text,
-                raisedMillis,
-                proposal,
-                confidential,
-                challenge,
-                report,
-                Optional.empty());
-    }
-
-    /** Without an open report. */
-    public Docket(
-            ProcessId trial,
-            String question,
-            List<Hash> parties,
-            List<Ruling> rulings,
-            Amount sum,
-            List<Fund> funds,
-            List<Identity> seated,
-            long askedMillis,
-            boolean over,
-            Optional<Hash> text,
-            long raisedMillis,
-            Optional<ProcessId> proposal,
-            boolean confidential,
-            Optional<ReferredChallenge> challenge) {
-        this(
-                trial,
-                question,
-                parties,
-                rulings,
-                sum,
-                funds,
-                seated,
-                askedMillis,
-                over,
-                text,
-                raisedMillis,
-                proposal,
-                confidential,
-                challenge,
-                Optional.empty());
-    }
-
-    /** Without an open challenge. */
-    public Docket(
-            ProcessId trial,
-            String question,
-            List<Hash> parties,
-            List<Ruling> rulings,
-            Amount sum,
-            List<Fund> funds,
-            List<Identity> seated,
-            long askedMillis,
-            boolean over,
-            Optional<Hash> text,
-            long raisedMillis,
-            Optional<ProcessId> proposal,
-            boolean confidential) {
-        this(
-                trial,
-                question,
-                parties,
-                rulings,
-                sum,
-                funds,
-                seated,
-                askedMillis,
-                over,
-                text,
-                raisedMillis,
-                proposal,
-                confidential,
-                Optional.empty());
-    }
-
     /** The people of the last panel, if the trial has named ones. */
     Optional<List<Identity>> namedJurors() {
         return report.map(ReportedProject::jurors).or(() -> appealJury.map(NamedJury::jurors));
@@ -208,18 +106,6 @@ public record Docket(
     /** Only what a list of trials shows is kept. */
     Docket ended() {
         return new Docket(
-                trial,
-                question,
-                parties,
-                List.of(),
-                sum,
-                List.of(),
-                List.of(),
-                askedMillis,
-                true,
-                text,
-                raisedMillis,
-                proposal,
-                confidential);
+                trial, question, parties, List.of(), sum, List.of(), List.of(), askedMillis, true, text, raisedMillis, proposal, confidential, Optional.empty(), Optional.empty(), Optional.empty());
     }
 }

@@ -37,11 +37,6 @@ public record ReferredChallenge(ProcessId subject, Command challenge, Command re
         jurors = List.copyOf(jurors);
     }
 
-    /** One that any juror may judge. */
-    public ReferredChallenge(ProcessId subject, Command challenge, Command reply) {
-        this(subject, challenge, reply, List.of());
-    }
-
     boolean admits(Identity juror) {
         return jurors.isEmpty() || jurors.contains(juror);
     }

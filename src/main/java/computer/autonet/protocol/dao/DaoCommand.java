@@ -124,10 +124,6 @@ public sealed interface DaoCommand extends Command {
      * @param tree in which the key has an Auto ID, to which the membership is then linked (DAO-13)
      */
     record Register(Identity person, Optional<ProcessId> tree) implements DaoCommand, Act {
-        /** Without an Auto ID. */
-        public Register(Identity person) {
-            this(person, Optional.empty());
-        }
 
         @Override
         public <R> R accept(Visitor<R> visitor) {

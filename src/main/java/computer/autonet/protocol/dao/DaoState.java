@@ -62,44 +62,6 @@ public sealed interface DaoState {
             adopted = Tables.copyOf(adopted);
         }
 
-        /** Without links to Auto IDs. */
-        public Founded(
-                Identity founder,
-                String name,
-                String purpose,
-                Optional<Issue> issue,
-                Charter charter,
-                SortedMap<Identity, Voter> members,
-                Amount weight,
-                SortedMap<PledgeEnd, Long> ends,
-                SortedMap<Long, Tabled> proposals,
-                SortedMap<Identity, Long> authors,
-                long boundMillis,
-                SortedMap<Asset, Spending> spent,
-                SortedMap<Long, Integer> adopted,
-                Optional<Execution> execution,
-                Standing standing,
-                Federation federation) {
-            this(
-                    founder,
-                    name,
-                    purpose,
-                    issue,
-                    charter,
-                    members,
-                    weight,
-                    ends,
-                    proposals,
-                    authors,
-                    boundMillis,
-                    spent,
-                    adopted,
-                    execution,
-                    standing,
-                    federation,
-                    Optional.empty());
-        }
-
         /** The tree of each key that is linked to an Auto ID. */
         public SortedMap<Identity, ProcessId> linkedTrees() {
             return links.map(IdLinks::trees).orElse(Tables.empty());

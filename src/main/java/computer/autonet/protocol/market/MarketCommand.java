@@ -129,19 +129,6 @@ public sealed interface MarketCommand extends Command {
             Optional<BlobId> inputBlob,
             boolean acceptsBlob)
             implements MarketCommand, Act {
-        /** A request whose input and answer are in the log. */
-        public Ask(
-                long tab,
-                Hash provider,
-                int round,
-                Amount price,
-                int units,
-                Bytes envelope,
-                Bytes hint,
-                Hash saltHash,
-                Bytes input) {
-            this(tab, provider, round, price, units, envelope, hint, saltHash, input, Optional.empty(), false);
-        }
     }
 
     /**
@@ -181,10 +168,6 @@ public sealed interface MarketCommand extends Command {
 
     /** MARKET-06: the provider's output, and the units that it used. */
     record Answer(long request, int units, Bytes output, Optional<BlobId> outputBlob) implements MarketCommand, Act {
-        /** An answer in the log. */
-        public Answer(long request, int units, Bytes output) {
-            this(request, units, output, Optional.empty());
-        }
     }
 
     /** The provider does not answer, which costs nobody anything. */

@@ -32,10 +32,6 @@ public sealed interface MarketEvent extends Event {
 
     record Answered(long request, int units, Bytes output, long slot, Optional<BlobId> outputBlob)
             implements MarketEvent {
-        /** An answer in the log. */
-        public Answered(long request, int units, Bytes output, long slot) {
-            this(request, units, output, slot, Optional.empty());
-        }
     }
 
     record Declined(long request, Bytes reason) implements MarketEvent {}
@@ -50,11 +46,6 @@ public sealed interface MarketEvent extends Event {
         public Challenged {
             accused = List.copyOf(accused);
             jurors = List.copyOf(jurors);
-        }
-
-        /** Any juror may be drawn. */
-        public Challenged(long request, MarketTrial trial, List<Hash> accused, long raisedMillis) {
-            this(request, trial, accused, raisedMillis, List.of());
         }
 
         @Override

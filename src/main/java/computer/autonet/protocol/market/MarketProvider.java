@@ -28,19 +28,6 @@ public record MarketProvider(
         Amount exposure,
         ProviderHistory history,
         Optional<FineLimit> fineLimit) {
-    /** A position in a market without an economy. */
-    public MarketProvider(
-            MarketOffer offer,
-            ProviderStatus status,
-            Hash root,
-            long lock,
-            Amount stake,
-            int pending,
-            int open,
-            Amount exposure,
-            ProviderHistory history) {
-        this(offer, status, root, lock, stake, pending, open, exposure, history, Optional.empty());
-    }
 
     /** MARKET-04: the most that one more request may cost. */
     public Amount room() {

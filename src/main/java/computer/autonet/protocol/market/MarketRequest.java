@@ -24,19 +24,6 @@ public record MarketRequest(
         long answerSlot,
         boolean challenged,
         boolean acceptsBlob) {
-    /** A request whose answer must be in the log. */
-    public MarketRequest(
-            long tab,
-            Hash provider,
-            int round,
-            Amount price,
-            int units,
-            Optional<Hash> saltHash,
-            long dueMillis,
-            long answerSlot,
-            boolean challenged) {
-        this(tab, provider, round, price, units, saltHash, dueMillis, answerSlot, challenged, false);
-    }
 
     public Amount cost() {
         return price.share(units, 1);

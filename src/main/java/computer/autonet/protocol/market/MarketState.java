@@ -26,14 +26,7 @@ public record MarketState(
         long outageMillis,
         Optional<MarketDebts> debts) {
     static final MarketState NONE = new MarketState(
-            Optional.empty(),
-            Optional.empty(),
-            Tables.empty(),
-            Tables.empty(),
-            Tables.empty(),
-            Tables.empty(),
-            Tables.empty(),
-            0);
+            Optional.empty(), Optional.empty(), Tables.empty(), Tables.empty(), Tables.empty(), Tables.empty(), Tables.empty(), 0, Optional.empty());
 
     public MarketState {
         providers = Tables.copyOf(providers);
@@ -41,19 +34,6 @@ public record MarketState(
         pending = Tables.copyOf(pending);
         answered = Tables.copyOf(answered);
         trials = Tables.copyOf(trials);
-    }
-
-    /** A market without debts. */
-    public MarketState(
-            Optional<Identity> founder,
-            Optional<MarketTerms> terms,
-            SortedMap<Hash, MarketProvider> providers,
-            SortedMap<Long, MarketTab> tabs,
-            SortedMap<Long, MarketRequest> pending,
-            SortedMap<Long, MarketRequest> answered,
-            SortedMap<Long, MarketTrial> trials,
-            long outageMillis) {
-        this(founder, terms, providers, tabs, pending, answered, trials, outageMillis, Optional.empty());
     }
 
     /** The unpaid debts, oldest first. */

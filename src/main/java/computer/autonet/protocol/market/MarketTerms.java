@@ -61,83 +61,6 @@ public record MarketTerms(
         members = List.copyOf(members);
     }
 
-    /** Terms without an economy, which the rules add if the law has one. */
-    public MarketTerms(
-            ProcessId project,
-            ProcessId court,
-            long royalty,
-            Hash beneficiary,
-            Optional<ChainBeneficiary> chain,
-            Amount minStake,
-            long answerMillis,
-            long windowMillis,
-            Optional<SoldFunction> function,
-            boolean blobPayloads,
-            List<Identity> members) {
-        this(
-                project,
-                court,
-                royalty,
-                beneficiary,
-                chain,
-                minStake,
-                answerMillis,
-                windowMillis,
-                function,
-                blobPayloads,
-                members,
-                Optional.empty());
-    }
-
-    /** A market that is open to all providers and jurors. */
-    public MarketTerms(
-            ProcessId project,
-            ProcessId court,
-            long royalty,
-            Hash beneficiary,
-            Optional<ChainBeneficiary> chain,
-            Amount minStake,
-            long answerMillis,
-            long windowMillis,
-            Optional<SoldFunction> function,
-            boolean blobPayloads) {
-        this(
-                project,
-                court,
-                royalty,
-                beneficiary,
-                chain,
-                minStake,
-                answerMillis,
-                windowMillis,
-                function,
-                blobPayloads,
-                List.of());
-    }
-
-    /** A market for a project's models, with all payloads in its log. */
-    public MarketTerms(
-            ProcessId project,
-            ProcessId court,
-            long royalty,
-            Hash beneficiary,
-            Optional<ChainBeneficiary> chain,
-            Amount minStake,
-            long answerMillis,
-            long windowMillis) {
-        this(
-                project,
-                court,
-                royalty,
-                beneficiary,
-                chain,
-                minStake,
-                answerMillis,
-                windowMillis,
-                Optional.empty(),
-                false);
-    }
-
     /** A market for a function, with blob payloads and without a royalty. */
     public static MarketTerms ofFunction(
             SoldFunction function,
@@ -147,16 +70,7 @@ public record MarketTerms(
             long answerMillis,
             long windowMillis) {
         return new MarketTerms(
-                NO_PROJECT,
-                court,
-                0,
-                founder,
-                Optional.empty(),
-                minStake,
-                answerMillis,
-                windowMillis,
-                Optional.of(function),
-                true);
+                NO_PROJECT, court, 0, founder, Optional.empty(), minStake, answerMillis, windowMillis, Optional.of(function), true, List.of(), Optional.empty());
     }
 
     /** These terms, with blob payloads if the law has them. */

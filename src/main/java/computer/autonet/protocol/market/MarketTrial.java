@@ -19,15 +19,6 @@ public record MarketTrial(
         Amount cost,
         Optional<ContestedAnswer> answer,
         Optional<Amount> fees) {
-    /** A trial in a market without blob payloads. */
-    public MarketTrial(Hash provider, Hash buyer, Hash challenger, Amount cost, Optional<ContestedAnswer> answer) {
-        this(provider, buyer, challenger, cost, answer, Optional.empty());
-    }
-
-    /** A trial that cannot be repeated. */
-    public MarketTrial(Hash provider, Hash buyer, Hash challenger, Amount cost) {
-        this(provider, buyer, challenger, cost, Optional.empty());
-    }
 
     /** Whether the last trial had no ruling, and the answer awaits another challenge. */
     public boolean isReopened() {

@@ -18,9 +18,4 @@ public record Piece(
     public Piece {
         needs = List.copyOf(needs);
     }
-
-    /** For whoever is free. */
-    public Piece(String title, String text, int size, long tolerance, List<Integer> needs, Amount reward) {
-        this(title, text, size, tolerance, needs, reward, "");
-    }
 }

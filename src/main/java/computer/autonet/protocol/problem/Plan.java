@@ -40,11 +40,6 @@ public record Plan(
         pieces = List.copyOf(pieces);
     }
 
-    /** Where teams check one another. */
-    public Plan(String title, String text, List<Piece> pieces, Reducer reducer, ProblemTerms terms) {
-        this(title, text, pieces, reducer, terms, Optional.empty());
-    }
-
     /** Whether the best answer to a piece counts, and not what most teams say (PROBLEM-08). */
     boolean isContest(long piece) {
         return goal.isPresent() && last().contains(piece);

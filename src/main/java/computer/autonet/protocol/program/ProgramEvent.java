@@ -14,10 +14,6 @@ public sealed interface ProgramEvent extends Event {
      */
     record Spawned(BlobId module, long gas, long hourlyGas, Optional<BlobId> model, boolean strict)
             implements ProgramEvent {
-        /** A program of rules version 1 or 2. */
-        public Spawned(BlobId module, long gas, long hourlyGas, Optional<BlobId> model) {
-            this(module, gas, hourlyGas, model, false);
-        }
     }
 
     /** The entry's message, what came back for one of its own, or that its clock has stopped, is the program's next. */

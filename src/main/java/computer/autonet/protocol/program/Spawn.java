@@ -29,11 +29,6 @@ public record Spawn(Hash owner, BlobId module, List<Tag> tags, boolean strict) {
         tags = List.copyOf(tags);
     }
 
-    /** A program of rules version 1 or 2. */
-    public Spawn(Hash owner, BlobId module, List<Tag> tags) {
-        this(owner, module, tags, false);
-    }
-
     /** What the tag names: {@code programs}, and ids of senders. */
     private static List<String> accepted(String value) {
         return List.of(value.split(" *, *", -1));

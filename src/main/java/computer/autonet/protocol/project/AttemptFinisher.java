@@ -206,7 +206,7 @@ public final class AttemptFinisher {
         if (stage instanceof Stage.Running running) {
             if (running.invitation().isPresent() || running.vacancy().isPresent()) {
                 // The task waits for its committee, and has no deadline of its own for that.
-                progress.send(running.task(), new TaskCommand.Committee(List.of(), Tables.empty()));
+                progress.send(running.task(), new TaskCommand.Committee(List.of(), Tables.empty(), Optional.empty()));
             }
             abandon(running, reason);
         } else if (stage instanceof Stage.Averaging averaging) {
@@ -252,18 +252,7 @@ public final class AttemptFinisher {
             List<Earning> earnings) {
         end(
                 new RoundSummary(
-                        proposal.round(),
-                        proposal.attempt(),
-                        proposal.reference(),
-                        task,
-                        Optional.of(reason),
-                        Optional.empty(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        named(silent),
-                        wrong,
-                        total(earnings)),
+                        proposal.round(), proposal.attempt(), proposal.reference(), task, Optional.of(reason), Optional.empty(), List.of(), List.of(), List.of(), named(silent), wrong, total(earnings), Optional.empty()),
                 earnings);
     }
 

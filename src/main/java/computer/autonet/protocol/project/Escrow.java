@@ -11,10 +11,6 @@ import computer.autonet.protocol.account.NetworkFee;
  * @param networkFee millionths of each earning that it pays to the validators, fixed at the project's creation (FEE-02)
  */
 public record Escrow(Amount awaited, long lock, long networkFee) {
-    /** An escrow that withholds no fee. */
-    public Escrow(Amount awaited, long lock) {
-        this(awaited, lock, 0);
-    }
 
     public NetworkFee fee() {
         return new NetworkFee(networkFee);

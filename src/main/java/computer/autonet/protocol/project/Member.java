@@ -37,35 +37,6 @@ public record Member(
         Amount charged,
         int unconfirmed,
         boolean upgraded) {
-    /** A member that has not returned after an upgrade of the rules. */
-    public Member(
-            Hash owner,
-            Optional<Hash> pledge,
-            long since,
-            long lock,
-            Amount stake,
-            long freeMillis,
-            long untilMillis,
-            boolean leaving,
-            boolean away,
-            Amount earned,
-            Amount charged,
-            int unconfirmed) {
-        this(
-                owner,
-                pledge,
-                since,
-                lock,
-                stake,
-                freeMillis,
-                untilMillis,
-                leaving,
-                away,
-                earned,
-                charged,
-                unconfirmed,
-                false);
-    }
 
     /**
      * PROJ-04: charges for silence alone do not exclude a member at once.

@@ -19,11 +19,6 @@ public record NamedMembers(List<Identity> members, BlobId keys, boolean confiden
         members = List.copyOf(members);
     }
 
-    /** Only the data is encrypted. */
-    public NamedMembers(List<Identity> members, BlobId keys) {
-        this(members, keys, false);
-    }
-
     Optional<Refusal> unfit(int needed) {
         long distinct = members.stream().distinct().count();
         return distinct >= needed && members.size() <= MAX_MEMBERS

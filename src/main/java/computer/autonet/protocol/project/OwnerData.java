@@ -43,27 +43,6 @@ public record OwnerData(
         shards = List.copyOf(shards);
     }
 
-    /** Without proposers. */
-    public OwnerData(
-            List<BlobId> shards,
-            BlobId validation,
-            Optional<NamedMembers> membership,
-            boolean reproducible,
-            boolean decay,
-            Optional<ScalingTerms> scaling) {
-        this(shards, validation, membership, reproducible, decay, scaling, Optional.empty());
-    }
-
-    /** Without scaling terms. */
-    public OwnerData(
-            List<BlobId> shards,
-            BlobId validation,
-            Optional<NamedMembers> membership,
-            boolean reproducible,
-            boolean decay) {
-        this(shards, validation, membership, reproducible, decay, Optional.empty());
-    }
-
     public OwnerData withSchedule(boolean isReproducible, boolean decays) {
         return new OwnerData(shards, validation, membership, isReproducible, decays, scaling, taskProposers);
     }

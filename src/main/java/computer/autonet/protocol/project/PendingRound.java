@@ -29,19 +29,6 @@ public record PendingRound(
         earnings = List.copyOf(earnings);
     }
 
-    /** A round with a challenge window. */
-    public PendingRound(
-            int round,
-            ProcessId task,
-            long lock,
-            long publishedMillis,
-            long closesMillis,
-            int openChallenges,
-            List<Earning> earnings,
-            RoundLiability liability) {
-        this(round, task, lock, publishedMillis, closesMillis, openChallenges, earnings, liability, Optional.empty());
-    }
-
     PendingRound withWindow(long closes, int challenges) {
         return new PendingRound(round, task, lock, publishedMillis, closes, challenges, earnings, liability, checks);
     }

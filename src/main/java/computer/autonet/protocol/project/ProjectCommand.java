@@ -80,10 +80,6 @@ public sealed interface ProjectCommand extends Command {
             this(data, Optional.empty());
         }
 
-        public Join() {
-            this(Optional.empty());
-        }
-
         /** STAKE-03: what a participant signs: a stake for a role in a project, which serves for a year if that needs it. */
         public static AccountCommand.Lock stake(ProcessId project, Role role, Amount amount, long nowMillis) {
             return stake(project, role, Optional.empty(), amount, nowMillis);
@@ -227,11 +223,6 @@ public sealed interface ProjectCommand extends Command {
             silent = List.copyOf(silent);
         }
 
-        /** The first, or after one that was excluded for its silence. */
-        public DrawCommittee(Hash reference, List<Identity> excluded) {
-            this(reference, excluded, excluded);
-        }
-
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);
@@ -262,15 +253,6 @@ public sealed interface ProjectCommand extends Command {
             List<MemberKey> wrong,
             Optional<Identity> appellant)
             implements ProjectCommand {
-        /** Where nobody has appealed. */
-        public Voided(
-                Hash reference,
-                VoidReason reason,
-                List<Identity> compensated,
-                List<MemberKey> silent,
-                List<MemberKey> wrong) {
-            this(reference, reason, compensated, silent, wrong, Optional.empty());
-        }
 
         public Voided {
             compensated = List.copyOf(compensated);
@@ -304,16 +286,6 @@ public sealed interface ProjectCommand extends Command {
             signers = List.copyOf(signers);
             silent = List.copyOf(silent);
             wrong = List.copyOf(wrong);
-        }
-
-        /** For a project without challenge terms. */
-        public Published(
-                Hash reference,
-                BlobId model,
-                Optional<Identity> aggregator,
-                List<MemberKey> silent,
-                List<MemberKey> wrong) {
-            this(reference, model, aggregator, silent, wrong, List.of());
         }
 
         @Override
@@ -424,10 +396,6 @@ public sealed interface ProjectCommand extends Command {
     record Ban(ProcessId trial, List<Payment> fees) implements ProjectCommand {
         public Ban {
             fees = List.copyOf(fees);
-        }
-
-        public Ban(ProcessId trial) {
-            this(trial, List.of());
         }
 
         @Override

@@ -51,15 +51,6 @@ public sealed interface ProjectEvent extends Event {
     record Founded(
             Identity owner, ProjectTerms terms, Amount funds, boolean reportable, boolean paysJurors, long networkFee)
             implements ProjectEvent {
-        /** A project that pays no jurors and no validators. */
-        public Founded(Identity owner, ProjectTerms terms, Amount funds, boolean reportable) {
-            this(owner, terms, funds, reportable, false, 0);
-        }
-
-        /** A project that cannot be reported. */
-        public Founded(Identity owner, ProjectTerms terms, Amount funds) {
-            this(owner, terms, funds, false);
-        }
 
         @Override
         public ProjectState evolve(ProjectState state) {
@@ -103,18 +94,7 @@ public sealed interface ProjectEvent extends Event {
                     .with(
                             new MemberKey(role, identity),
                             new Member(
-                                    owner,
-                                    pledge,
-                                    since,
-                                    lock,
-                                    stake,
-                                    freeMillis,
-                                    untilMillis,
-                                    false,
-                                    false,
-                                    Amount.ZERO,
-                                    Amount.ZERO,
-                                    0));
+                                    owner, pledge, since, lock, stake, freeMillis, untilMillis, false, false, Amount.ZERO, Amount.ZERO, 0, false));
         }
     }
 

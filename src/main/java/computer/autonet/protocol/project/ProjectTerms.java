@@ -78,80 +78,6 @@ public record ProjectTerms(
         proposers = List.copyOf(proposers);
     }
 
-    /** Terms without safeguards. */
-    public ProjectTerms(
-            String name,
-            Recipe recipe,
-            BlobId initialModel,
-            int rounds,
-            Amount reward,
-            int solvers,
-            int coordinators,
-            int truths,
-            List<Identity> proposers,
-            int attempts,
-            PhaseTimes phases,
-            boolean privateData,
-            int samples,
-            long workPay,
-            long privateWeight,
-            Optional<OwnerData> ownerData) {
-        this(
-                name,
-                recipe,
-                initialModel,
-                rounds,
-                reward,
-                solvers,
-                coordinators,
-                truths,
-                proposers,
-                attempts,
-                phases,
-                privateData,
-                samples,
-                workPay,
-                privateWeight,
-                ownerData,
-                Optional.empty());
-    }
-
-    /** Terms for solver-supplied data. */
-    public ProjectTerms(
-            String name,
-            Recipe recipe,
-            BlobId initialModel,
-            int rounds,
-            Amount reward,
-            int solvers,
-            int coordinators,
-            int truths,
-            List<Identity> proposers,
-            int attempts,
-            PhaseTimes phases,
-            boolean privateData,
-            int samples,
-            long workPay,
-            long privateWeight) {
-        this(
-                name,
-                recipe,
-                initialModel,
-                rounds,
-                reward,
-                solvers,
-                coordinators,
-                truths,
-                proposers,
-                attempts,
-                phases,
-                privateData,
-                samples,
-                workPay,
-                privateWeight,
-                Optional.empty());
-    }
-
     /** With the usual shares, where committees repeat the whole training, or nothing because data is private. */
     public ProjectTerms(
             String name,
@@ -167,21 +93,7 @@ public record ProjectTerms(
             PhaseTimes phases,
             boolean privateData) {
         this(
-                name,
-                recipe,
-                initialModel,
-                rounds,
-                reward,
-                solvers,
-                coordinators,
-                truths,
-                proposers,
-                attempts,
-                phases,
-                privateData,
-                0,
-                privateData ? 0 : USUAL_SHARE,
-                privateData ? USUAL_SHARE : 0);
+                name, recipe, initialModel, rounds, reward, solvers, coordinators, truths, proposers, attempts, phases, privateData, 0, privateData ? 0 : USUAL_SHARE, privateData ? USUAL_SHARE : 0, Optional.empty(), Optional.empty());
     }
 
     /** Terms for owner-supplied data: no proposers, and all of the solvers' pay is for work. */
@@ -198,22 +110,7 @@ public record ProjectTerms(
             int samples,
             OwnerData data) {
         return new ProjectTerms(
-                name,
-                recipe,
-                initialModel,
-                rounds,
-                reward,
-                solvers,
-                coordinators,
-                0,
-                List.of(),
-                attempts,
-                phases,
-                false,
-                samples,
-                Law.WHOLE,
-                0,
-                Optional.of(data));
+                name, recipe, initialModel, rounds, reward, solvers, coordinators, 0, List.of(), attempts, phases, false, samples, Law.WHOLE, 0, Optional.of(data), Optional.empty());
     }
 
     /**
@@ -234,21 +131,7 @@ public record ProjectTerms(
             Optional<ChallengeTerms> challenges,
             BountyTerms bounty) {
         return new ProjectTerms(
-                        name,
-                        recipe,
-                        initialModel,
-                        rounds,
-                        bounty.usualFee(rounds),
-                        solvers,
-                        coordinators,
-                        1,
-                        List.of(),
-                        attempts,
-                        phases,
-                        true,
-                        0,
-                        0,
-                        Law.WHOLE)
+                        name, recipe, initialModel, rounds, bounty.usualFee(rounds), solvers, coordinators, 1, List.of(), attempts, phases, true, 0, 0, Law.WHOLE, Optional.empty(), Optional.empty())
                 .with(new Safeguards(false, aggregation, challenges, List.of(), Optional.of(bounty)));
     }
 

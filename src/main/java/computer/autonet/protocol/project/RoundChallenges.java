@@ -84,14 +84,7 @@ public final class RoundChallenges {
                 published.wrong());
         long now = context.timestampMillis();
         progress.record(new ProjectEvent.PayHeld(new PendingRound(
-                progress.state().round(),
-                averaging.task().task(),
-                progress.state().escrow().lock(),
-                now,
-                now + terms().windowMillis(),
-                0,
-                earnings,
-                liability)));
+                progress.state().round(), averaging.task().task(), progress.state().escrow().lock(), now, now + terms().windowMillis(), 0, earnings, liability, Optional.empty())));
     }
 
     private boolean isFromCourt() {

@@ -43,36 +43,6 @@ public record RoundSummary(
         wrong = List.copyOf(wrong);
     }
 
-    /** A summary without a measurement. */
-    public RoundSummary(
-            int round,
-            int attempt,
-            Hash reference,
-            Optional<ProcessId> task,
-            Optional<VoidReason> voided,
-            Optional<BlobId> model,
-            List<Identity> accepted,
-            List<Identity> unaveraged,
-            List<Identity> rejected,
-            List<Identity> silent,
-            List<MemberKey> wrong,
-            Amount earned) {
-        this(
-                round,
-                attempt,
-                reference,
-                task,
-                voided,
-                model,
-                accepted,
-                unaveraged,
-                rejected,
-                silent,
-                wrong,
-                earned,
-                Optional.empty());
-    }
-
     /** OWNED-10: whether the round was published and every accepted training diverged. */
     boolean allDiverged() {
         return !accepted.isEmpty()

@@ -33,25 +33,12 @@ public record ScalingState(
         List<RoundLoss> losses,
         Optional<Lineup> lineup) {
     static final ScalingState INITIAL =
-            new ScalingState(List.of(), Optional.empty(), Optional.empty(), 0, 0, false, List.of(), List.of());
+            new ScalingState(List.of(), Optional.empty(), Optional.empty(), 0, 0, false, List.of(), List.of(), Optional.empty());
 
     public ScalingState {
         late = List.copyOf(late);
         checkers = List.copyOf(checkers);
         losses = List.copyOf(losses);
-    }
-
-    /** Without a lineup. */
-    public ScalingState(
-            List<MemberKey> late,
-            Optional<Rollback> rollback,
-            Optional<Hash> beacon,
-            long beaconSlot,
-            long askMillis,
-            boolean closing,
-            List<CheckerRecord> checkers,
-            List<RoundLoss> losses) {
-        this(late, rollback, beacon, beaconSlot, askMillis, closing, checkers, losses, Optional.empty());
     }
 
     ScalingState withLineup(Lineup drawn) {

@@ -41,64 +41,6 @@ public record Motion(
         excluded = List.copyOf(excluded);
     }
 
-    /** Without excluded keys. */
-    public Motion(
-            ProcessId dao,
-            long number,
-            long slot,
-            Identity author,
-            String title,
-            String text,
-            String topic,
-            List<Alternative> alternatives,
-            Charter charter,
-            Roll roll,
-            long openedMillis,
-            Optional<ProposalReview> review) {
-        this(
-                dao,
-                number,
-                slot,
-                author,
-                title,
-                text,
-                topic,
-                alternatives,
-                charter,
-                roll,
-                openedMillis,
-                review,
-                List.of());
-    }
-
-    /** Before any review. */
-    public Motion(
-            ProcessId dao,
-            long number,
-            long slot,
-            Identity author,
-            String title,
-            String text,
-            String topic,
-            List<Alternative> alternatives,
-            Charter charter,
-            Roll roll,
-            long openedMillis) {
-        this(
-                dao,
-                number,
-                slot,
-                author,
-                title,
-                text,
-                topic,
-                alternatives,
-                charter,
-                roll,
-                openedMillis,
-                Optional.empty());
-    }
-
     /** VOTE-15: whether judges must still read it before members vote. */
     public boolean awaitsReview() {
         return charter.judges().isPresent() && review.isEmpty();

@@ -30,10 +30,6 @@ public sealed interface ProposalCommand extends Command {
      * @param side whether it is for or against the proposal, where the charter demands a debate
      */
     record Post(String text, long answers, RollEntry member, Remark.Side side) implements ProposalCommand, Act {
-        /** Where nobody debates. */
-        public Post(String text, long answers, RollEntry member) {
-            this(text, answers, member, Remark.Side.NEITHER);
-        }
 
         @Override
         public <R> R accept(Visitor<R> visitor) {

@@ -24,21 +24,11 @@ public record SolverState(
         ServiceRecord record,
         Optional<ProviderRecord> provided) {
     static final SolverState EMPTY =
-            new SolverState(Optional.empty(), 0, List.of(), Tables.empty(), ServiceRecord.NONE);
+            new SolverState(Optional.empty(), 0, List.of(), Tables.empty(), ServiceRecord.NONE, Optional.empty());
 
     public SolverState {
         projects = List.copyOf(projects);
         assignments = Tables.copyOf(assignments);
-    }
-
-    /** The state of a solver that has never been a provider. */
-    public SolverState(
-            Optional<Identity> owner,
-            int capacity,
-            List<ProcessId> projects,
-            SortedMap<Hash, ProcessId> assignments,
-            ServiceRecord record) {
-        this(owner, capacity, projects, assignments, record, Optional.empty());
     }
 
     /** The owner's reputation across markets. */

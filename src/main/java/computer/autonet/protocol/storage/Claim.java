@@ -37,51 +37,6 @@ public record Claim(
         cuts = List.copyOf(cuts);
     }
 
-    /** A claim that is not temporary. */
-    public Claim(
-            Identity owner,
-            Optional<Hash> account,
-            BlobId blob,
-            long size,
-            Optional<Policy> policy,
-            long untilMillis,
-            Optional<Hash> agreement,
-            long saidMillis,
-            Bytes signed,
-            List<Long> cuts,
-            Zones zones) {
-        this(owner, account, blob, size, policy, untilMillis, agreement, saidMillis, signed, cuts, zones, false);
-    }
-
-    /** A claim for any zone. */
-    public Claim(
-            Identity owner,
-            Optional<Hash> account,
-            BlobId blob,
-            long size,
-            Optional<Policy> policy,
-            long untilMillis,
-            Optional<Hash> agreement,
-            long saidMillis,
-            Bytes signed,
-            List<Long> cuts) {
-        this(owner, account, blob, size, policy, untilMillis, agreement, saidMillis, signed, cuts, Zones.ANY);
-    }
-
-    /** A claim without cuts. */
-    public Claim(
-            Identity owner,
-            Optional<Hash> account,
-            BlobId blob,
-            long size,
-            Optional<Policy> policy,
-            long untilMillis,
-            Optional<Hash> agreement,
-            long saidMillis,
-            Bytes signed) {
-        this(owner, account, blob, size, policy, untilMillis, agreement, saidMillis, signed, List.of());
-    }
-
     public Alignment alignment() {
         return new Alignment(size, cuts);
     }

@@ -36,21 +36,6 @@ public record Manifest(BlobId blob, long size, Layout layout, List<Hash> shards,
         }
     }
 
-    /** A manifest for any zone. */
-    public Manifest(BlobId blob, long size, Layout layout, List<Hash> shards, List<Long> cuts) {
-        this(blob, size, layout, shards, cuts, Zones.ANY);
-    }
-
-    /** A manifest without cuts. */
-    public Manifest(BlobId blob, long size, Layout layout, List<Hash> shards) {
-        this(blob, size, layout, shards, List.of());
-    }
-
-    /** Of a blob that is not packed. */
-    public Manifest(BlobId blob, Layout layout, List<Hash> shards) {
-        this(blob, layout.size(), layout, shards);
-    }
-
     public boolean isPacked() {
         return layout.size() < size;
     }

@@ -37,11 +37,6 @@ public record BountyTerms(
         columns = List.copyOf(columns);
     }
 
-    /** Terms without a floor. */
-    public BountyTerms(Amount amount, int minHolders, long joiningMillis, String label, List<String> columns) {
-        this(amount, minHolders, joiningMillis, label, columns, Optional.empty());
-    }
-
     public BountyTerms withFloor(BountyFloor value) {
         return new BountyTerms(amount, minHolders, joiningMillis, label, columns, Optional.of(value));
     }

@@ -26,32 +26,6 @@ public record DataAssignment(
         Optional<Identity> confidentialOwner,
         Optional<HiddenTaskTerms> hiddenTasks,
         long headStartMillis) {
-    /** For a task without a head start. */
-    public DataAssignment(
-            Hash seed,
-            BlobId validation,
-            Optional<BlobId> keys,
-            Optional<ScalingTerms> scaling,
-            Optional<BlobId> previous,
-            Optional<Identity> confidentialOwner,
-            Optional<HiddenTaskTerms> hiddenTasks) {
-        this(seed, validation, keys, scaling, previous, confidentialOwner, hiddenTasks, 0);
-    }
-
-    /** For a project that is not confidential and has no proposers. */
-    public DataAssignment(
-            Hash seed,
-            BlobId validation,
-            Optional<BlobId> keys,
-            Optional<ScalingTerms> scaling,
-            Optional<BlobId> previous) {
-        this(seed, validation, keys, scaling, previous, Optional.empty(), Optional.empty());
-    }
-
-    /** Without scaling terms. */
-    public DataAssignment(Hash seed, BlobId validation, Optional<BlobId> keys) {
-        this(seed, validation, keys, Optional.empty(), Optional.empty());
-    }
 
     /** The seed of the data order in one slot. It does not depend on which solver has the slot. */
     public long seedOf(int slot) {

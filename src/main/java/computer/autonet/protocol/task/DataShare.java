@@ -18,19 +18,14 @@ import java.util.stream.Stream;
 public record DataShare(
         BlobId ciphertext, BlobId keys, Optional<BlobId> run, Optional<ReplayChecks> checks, Optional<Hash> dataKey) {
 
-    /** Without safeguards. */
-    public DataShare(BlobId ciphertext, BlobId keys, Optional<BlobId> run) {
-        this(ciphertext, keys, run, Optional.empty(), Optional.empty());
-    }
-
     /** Where the committee repeats the whole training. */
     public DataShare(BlobId ciphertext, BlobId keys) {
-        this(ciphertext, keys, Optional.empty());
+        this(ciphertext, keys, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** OWNED-05: seats have the owner's data already, so every field names the run. */
     public static DataShare ofRun(BlobId run) {
-        return new DataShare(run, run, Optional.of(run));
+        return new DataShare(run, run, Optional.of(run), Optional.empty(), Optional.empty());
     }
 
     /** OWNED-05: a share that only carries checks. The stored format requires two blobs, so both name the revealed update. */

@@ -8,10 +8,6 @@ package computer.autonet.protocol.task;
  * @param votingMillis the same floor for a seat's vote, so that fast seats cannot exclude slower ones (QUORUM-07); 0 for none
  */
 public record Quorum(long graceMillis, long trainingMillis, long votingMillis) {
-    /** A quorum without a floor for votes. */
-    public Quorum(long graceMillis, long trainingMillis) {
-        this(graceMillis, trainingMillis, 0);
-    }
 
     /** Three quarters, rounded up; or two of three. */
     public static boolean isReached(int answered, int members) {

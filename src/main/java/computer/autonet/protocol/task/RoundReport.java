@@ -33,30 +33,9 @@ public record RoundReport(
         diverged = List.copyOf(diverged);
     }
 
-    /** A report without a bounty. */
-    public RoundReport(
-            String metric,
-            long valueMicros,
-            long lossMicros,
-            List<Identity> diverged,
-            long baseLossMicros,
-            Optional<HiddenTaskReport> hiddenTasks) {
-        this(metric, valueMicros, lossMicros, diverged, baseLossMicros, hiddenTasks, Optional.empty());
-    }
-
-    /** A report without hidden tasks. */
-    public RoundReport(String metric, long valueMicros, long lossMicros, List<Identity> diverged, long baseLossMicros) {
-        this(metric, valueMicros, lossMicros, diverged, baseLossMicros, Optional.empty());
-    }
-
-    /** A report without the base's loss. */
-    public RoundReport(String metric, long valueMicros, long lossMicros, List<Identity> diverged) {
-        this(metric, valueMicros, lossMicros, diverged, 0);
-    }
-
     /** Rounds both figures to millionths. */
     public static RoundReport of(String metric, double value, double loss, List<Identity> diverged) {
-        return new RoundReport(metric, Math.round(value * Law.WHOLE), Math.round(loss * Law.WHOLE), diverged);
+        return new RoundReport(metric, Math.round(value * Law.WHOLE), Math.round(loss * Law.WHOLE), diverged, 0, Optional.empty(), Optional.empty());
     }
 
     /** Adds the base's loss if the task's terms ask for it. */

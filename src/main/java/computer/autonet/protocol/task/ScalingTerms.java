@@ -27,34 +27,9 @@ public record ScalingTerms(
         boolean headStart) {
     public static final ScalingTerms NONE = new ScalingTerms(Optimization.PLAIN, false, Optional.empty());
 
-    /** Terms whose first round opens as soon as it has enough members. */
-    public ScalingTerms(
-            int momentumMicros,
-            int relativeEpsilonMicros,
-            boolean eightBit,
-            boolean checkers,
-            Optional<Quorum> quorum,
-            Optional<BestRound> bestRound) {
-        this(momentumMicros, relativeEpsilonMicros, eightBit, checkers, quorum, bestRound, 0, false);
-    }
-
-    /** Terms whose result is the last round. */
-    public ScalingTerms(
-            int momentumMicros,
-            int relativeEpsilonMicros,
-            boolean eightBit,
-            boolean checkers,
-            Optional<Quorum> quorum) {
-        this(momentumMicros, relativeEpsilonMicros, eightBit, checkers, quorum, Optional.empty());
-    }
-
     public ScalingTerms(Optimization optimization, boolean checkers, Optional<Quorum> quorum) {
         this(
-                optimization.momentumMicros(),
-                optimization.relativeEpsilonMicros(),
-                optimization.eightBit(),
-                checkers,
-                quorum);
+                optimization.momentumMicros(), optimization.relativeEpsilonMicros(), optimization.eightBit(), checkers, quorum, Optional.empty(), 0, false);
     }
 
     public ScalingTerms with(Optional<BestRound> result) {

@@ -61,10 +61,6 @@ public sealed interface TaskCommand extends Command {
      * @param beacon that drew them, where they repeat only samples of each training (TASK-18)
      */
     record Committee(List<Seat> seats, SortedMap<Identity, Hash> keys, Optional<Hash> beacon) implements TaskCommand {
-        /** Where they repeat the whole, or nothing. */
-        public Committee(List<Seat> seats, SortedMap<Identity, Hash> keys) {
-            this(seats, keys, Optional.empty());
-        }
 
         public Committee {
             seats = List.copyOf(seats);

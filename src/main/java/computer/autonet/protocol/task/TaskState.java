@@ -185,18 +185,6 @@ public sealed interface TaskState {
             unopened = List.copyOf(unopened);
         }
 
-        /** Before any witnesses are due. */
-        public Evidence(
-                TaskTerms terms,
-                SortedMap<Identity, Hash> commitments,
-                SortedMap<Identity, Truth> truths,
-                SortedMap<Identity, Update> solutions,
-                SortedMap<Identity, Hash> keys,
-                SortedMap<Identity, DataShare> data,
-                Optional<Hash> beacon) {
-            this(terms, commitments, truths, solutions, keys, data, beacon, List.of(), List.of());
-        }
-
         Evidence without(Identity proposer) {
             return new Evidence(
                     terms,

@@ -50,78 +50,10 @@ public record Vote(
         witnesses = Tables.copyOf(witnesses);
     }
 
-    /** A vote without witnesses. */
-    public Vote(
-            List<Identity> unreadableTruths,
-            List<Identity> oddTruths,
-            SortedMap<Identity, Long> scores,
-            List<Identity> unaveraged,
-            List<Identity> rejected,
-            List<Identity> unreadable,
-            List<Identity> forged,
-            SortedMap<Identity, Long> copied,
-            Hash evidence,
-            Optional<RoundReport> report) {
-        this(
-                unreadableTruths,
-                oddTruths,
-                scores,
-                unaveraged,
-                rejected,
-                unreadable,
-                forged,
-                copied,
-                evidence,
-                report,
-                Tables.empty());
-    }
-
-    /** A vote without a measurement. */
-    public Vote(
-            List<Identity> unreadableTruths,
-            List<Identity> oddTruths,
-            SortedMap<Identity, Long> scores,
-            List<Identity> unaveraged,
-            List<Identity> rejected,
-            List<Identity> unreadable,
-            List<Identity> forged,
-            SortedMap<Identity, Long> copied,
-            Hash evidence) {
-        this(
-                unreadableTruths,
-                oddTruths,
-                scores,
-                unaveraged,
-                rejected,
-                unreadable,
-                forged,
-                copied,
-                evidence,
-                Optional.empty());
-    }
-
-    /** By truths that all stand, of solvers that have no images in common, with all accepted updates averaged. */
-    public Vote(
-            SortedMap<Identity, Long> scores,
-            List<Identity> rejected,
-            List<Identity> unreadable,
-            List<Identity> forged,
-            Hash evidence) {
-        this(List.of(), List.of(), scores, List.of(), rejected, unreadable, forged, Tables.empty(), evidence);
-    }
-
     /** By a coordinator that could read too few truths. */
     public static Vote blind(List<Identity> unreadableTruths, Hash evidence) {
         return new Vote(
-                unreadableTruths,
-                List.of(),
-                Tables.empty(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Tables.empty(),
-                evidence);
+                unreadableTruths, List.of(), Tables.empty(), List.of(), List.of(), List.of(), List.of(), Tables.empty(), evidence, Optional.empty(), Tables.empty());
     }
 
     /** The same with other scores. */

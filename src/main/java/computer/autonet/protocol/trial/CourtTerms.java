@@ -57,35 +57,6 @@ public record CourtTerms(
         jurors = List.copyOf(jurors);
     }
 
-    /** Of a court that names no model. */
-    public CourtTerms(
-            int seats,
-            Amount fee,
-            Amount bond,
-            long evidenceMillis,
-            long sealMillis,
-            long openMillis,
-            long appealMillis,
-            int models,
-            boolean images,
-            List<Identity> jurors) {
-        this(seats, fee, bond, evidenceMillis, sealMillis, openMillis, appealMillis, models, images, jurors, "");
-    }
-
-    /** Of a court without named jurors. */
-    public CourtTerms(
-            int seats,
-            Amount fee,
-            Amount bond,
-            long evidenceMillis,
-            long sealMillis,
-            long openMillis,
-            long appealMillis,
-            int models,
-            boolean images) {
-        this(seats, fee, bond, evidenceMillis, sealMillis, openMillis, appealMillis, models, images, List.of());
-    }
-
     /** Of a court that admits no images for judges. */
     public CourtTerms(
             int seats,
@@ -96,7 +67,7 @@ public record CourtTerms(
             long openMillis,
             long appealMillis,
             int models) {
-        this(seats, fee, bond, evidenceMillis, sealMillis, openMillis, appealMillis, models, false);
+        this(seats, fee, bond, evidenceMillis, sealMillis, openMillis, appealMillis, models, false, List.of(), "");
     }
 
     /** COURT-13. */

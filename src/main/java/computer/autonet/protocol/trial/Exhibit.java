@@ -10,8 +10,4 @@ import java.util.Optional;
  * @param image whether the party declares the blob an image, which judges must see (TRIAL-12)
  */
 public record Exhibit(Hash party, String text, Optional<BlobId> blob, boolean image) {
-    /** Without a declared image. */
-    public Exhibit(Hash party, String text, Optional<BlobId> blob) {
-        this(party, text, blob, false);
-    }
 }

@@ -17,14 +17,9 @@ public record JurySeat(
         Identity juror, String model, Optional<Hash> seal, int choice, Optional<Reasoning> reasoning, String weights) {
     public static final int SILENT = -1;
 
-    /** Without known weights. */
-    public JurySeat(Identity juror, String model, Optional<Hash> seal, int choice, Optional<Reasoning> reasoning) {
-        this(juror, model, seal, choice, reasoning, "");
-    }
-
     /** Before it has done anything. */
     public static JurySeat of(Identity juror, String model) {
-        return new JurySeat(juror, model, Optional.empty(), SILENT, Optional.empty());
+        return new JurySeat(juror, model, Optional.empty(), SILENT, Optional.empty(), "");
     }
 
     /** The same, with the weights that its model's name declares. */

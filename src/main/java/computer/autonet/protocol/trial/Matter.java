@@ -39,59 +39,6 @@ public record Matter(
         rulings = List.copyOf(rulings);
     }
 
-    /** One without an appeal to named jurors. */
-    public Matter(
-            ProcessId court,
-            long number,
-            List<Hash> parties,
-            String question,
-            String text,
-            List<Ruling> rulings,
-            CourtTerms terms,
-            boolean confidential,
-            boolean recomputed,
-            Optional<ReportedProject> report) {
-        this(
-                court,
-                number,
-                parties,
-                question,
-                text,
-                rulings,
-                terms,
-                confidential,
-                recomputed,
-                report,
-                Optional.empty());
-    }
-
-    /** One that reports no project. */
-    public Matter(
-            ProcessId court,
-            long number,
-            List<Hash> parties,
-            String question,
-            String text,
-            List<Ruling> rulings,
-            CourtTerms terms,
-            boolean confidential,
-            boolean recomputed) {
-        this(court, number, parties, question, text, rulings, terms, confidential, recomputed, Optional.empty());
-    }
-
-    /** One that judges need not recompute. */
-    public Matter(
-            ProcessId court,
-            long number,
-            List<Hash> parties,
-            String question,
-            String text,
-            List<Ruling> rulings,
-            CourtTerms terms,
-            boolean confidential) {
-        this(court, number, parties, question, text, rulings, terms, confidential, false);
-    }
-
     /** One that everybody can read. */
     public Matter(
             ProcessId court,
@@ -101,7 +48,7 @@ public record Matter(
             String text,
             List<Ruling> rulings,
             CourtTerms terms) {
-        this(court, number, parties, question, text, rulings, terms, false);
+        this(court, number, parties, question, text, rulings, terms, false, false, Optional.empty(), Optional.empty());
     }
 
     /** The people who have the last word, on a report or on appeal. */

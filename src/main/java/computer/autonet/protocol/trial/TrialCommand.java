@@ -19,14 +19,6 @@ public sealed interface TrialCommand extends Command {
             images = List.copyOf(images);
         }
 
-        public Open(Matter matter, List<BlobId> images) {
-            this(matter, images, "");
-        }
-
-        public Open(Matter matter) {
-            this(matter, List.of());
-        }
-
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);
@@ -35,10 +27,6 @@ public sealed interface TrialCommand extends Command {
 
     /** Signed by a party: evidence; of a private trial a blob alone. */
     record Submit(String text, Optional<BlobId> blob, boolean image) implements TrialCommand, Act {
-        /** Without a declared image. */
-        public Submit(String text, Optional<BlobId> blob) {
-            this(text, blob, false);
-        }
 
         @Override
         public <R> R accept(Visitor<R> visitor) {

@@ -65,7 +65,7 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
                 matter, context.timestampMillis() + matter.terms().evidenceMillis()));
         if (!open.statement().isEmpty()) {
             acts.event(
-                    new TrialEvent.Submitted(new Exhibit(matter.parties().get(0), open.statement(), Optional.empty())));
+                    new TrialEvent.Submitted(new Exhibit(matter.parties().get(0), open.statement(), Optional.empty(), false)));
         }
         for (BlobId image : open.images()) {
             acts.event(new TrialEvent.Submitted(
@@ -264,7 +264,7 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
         @Override
         public Decision<TrialEvent> on(TrialCommand.Testify command) {
             return context.sentBy(state.matter().court())
-                    ? submit(new TrialCommand.Submit(command.text(), Optional.empty()), command.party())
+                    ? submit(new TrialCommand.Submit(command.text(), Optional.empty(), false), command.party())
                     : wrongPhase(state.stage(), "send the statement through its court");
         }
 

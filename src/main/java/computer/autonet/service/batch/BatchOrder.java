@@ -46,32 +46,6 @@ public record BatchOrder(
         }
     }
 
-    /** With the {@link Consent#DEFAULT} consent. */
-    public BatchOrder(
-            Payer payer,
-            Optional<Amount> budget,
-            Optional<Amount> maxPrice,
-            Set<Hash> providers,
-            OptionalLong check,
-            Optional<String> market,
-            Optional<String> court,
-            boolean keepGoing,
-            long pieceMillis,
-            Optional<Path> journals) {
-        this(
-                payer,
-                budget,
-                maxPrice,
-                providers,
-                check,
-                market,
-                court,
-                keepGoing,
-                pieceMillis,
-                journals,
-                Consent.DEFAULT);
-    }
-
     /**
      * What the buyer accepts.
      *

@@ -1,5 +1,6 @@
 package computer.autonet.service.bridge;
 
+import computer.autonet.protocol.storage.Zones;
 import computer.autonet.adapter.chain.BridgeConnection;
 import computer.autonet.adapter.chain.ProjectContracts;
 import computer.autonet.adapter.work.WorkFolder;
@@ -198,6 +199,6 @@ public final class ProjectPublisher {
                         })
                         .toList())
                 .root();
-        return chain.registerShards(new Manifest(model, layout, List.of(copy, copy)).root(), 1, 2);
+        return chain.registerShards(new Manifest(model, layout.size(), layout, List.of(copy, copy), List.of(), Zones.ANY).root(), 1, 2);
     }
 }

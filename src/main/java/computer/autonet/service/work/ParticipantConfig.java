@@ -48,10 +48,6 @@ public record ParticipantConfig(Role role, String identity, Stake stake, Optiona
             this(set, seed, share, shares, split, whole, keepPrivate, ReadOptions.DEFAULTS);
         }
 
-        public Data(String set, long seed, int share, int shares, String split) {
-            this(set, seed, share, shares, split, false, false);
-        }
-
         /** JOIN-02: a participant's own data leaves its machine only with consent. A built-in set is public anyway. */
         public static boolean needsConsent(String set) {
             return !DataSets.isBuiltIn(set);

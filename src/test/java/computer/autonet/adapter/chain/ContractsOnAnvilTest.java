@@ -1,5 +1,6 @@
 package computer.autonet.adapter.chain;
 
+import computer.autonet.protocol.storage.Zones;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -245,7 +246,7 @@ class ContractsOnAnvilTest {
                         .toList()))
                 .toList();
         var manifest = new Manifest(
-                BlobId.of(content), layout, trees.stream().map(ShardTree::root).toList());
+                BlobId.of(content), layout.size(), layout, trees.stream().map(ShardTree::root).toList(), List.of(), Zones.ANY);
         BigInteger count = BigInteger.valueOf(layout.chunks());
         Hash root = manifest.root();
         BigInteger k = BigInteger.TWO;

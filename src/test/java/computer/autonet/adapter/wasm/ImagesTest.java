@@ -59,7 +59,7 @@ class ImagesTest implements Evaluator.Shelf {
                 1_000_000_000);
         var state = new ProgramState(
                 Hash.digest("program"),
-                Optional.of(new Spawn(OWNER, LUA, tags)),
+                Optional.of(new Spawn(OWNER, LUA, tags, false)),
                 answered + 1,
                 OWNER,
                 Tables.with(Tables.empty(), answered, letter),

@@ -47,7 +47,7 @@ class ProgramInferenceTest {
     }
 
     private static ProgramState asking(TrainedModel model) {
-        var spawn = new Spawn(SELF, new BlobId(SELF), List.of(new Tag(TrainedModel.TAG, model.toString())));
+        var spawn = new Spawn(SELF, new BlobId(SELF), List.of(new Tag(TrainedModel.TAG, model.toString())), false);
         return new ProgramState(
                 SELF,
                 Optional.of(spawn),

@@ -75,7 +75,7 @@ class ProgramTurnsTest {
                 LONG);
         var state = new ProgramState(
                 self,
-                Optional.of(new Spawn(Hash.digest("owner"), module, tags)),
+                Optional.of(new Spawn(Hash.digest("owner"), module, tags, false)),
                 1,
                 self,
                 Tables.with(Tables.empty(), 0L, first),

@@ -104,16 +104,7 @@ final class BatchInference {
 
     private Report buy(Session session, MarketFunction.Model function) {
         var order = new BatchOrder(
-                BatchOrder.Payer.of(OWNER),
-                Optional.of(BUDGET),
-                Optional.empty(),
-                Set.of(),
-                OptionalLong.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                PIECE_MILLIS,
-                Optional.of(journals));
+                BatchOrder.Payer.of(OWNER), Optional.of(BUDGET), Optional.empty(), Set.of(), OptionalLong.empty(), Optional.empty(), Optional.empty(), false, PIECE_MILLIS, Optional.of(journals), BatchOrder.Consent.DEFAULT);
         // Pieces take no virtual time, so the first seller would otherwise finish the job alone.
         var purchase = new BatchPurchase(session, order, line -> {
             if (line.startsWith("locked")) {

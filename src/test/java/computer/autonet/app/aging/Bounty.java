@@ -87,7 +87,7 @@ final class Bounty {
             network.inviteHolder();
         }
         long seed = ledger.random.nextLong();
-        var choice = new ModelDesigner.Choice(Optional.of("trees"), 0, Optional.empty(), seed);
+        var choice = new ModelDesigner.Choice(Optional.of("trees"), 0, Optional.empty(), seed, List.of());
         var selection = new ModelSelection(choice, Set.of(), ModelSelection.ProjectKind.BOUNTY, line -> {});
         try (var importer = new DataImporter(ReadOptions.labelled(PointTable.LABEL), line -> {})) {
             DataAnalysis analysis = selection.analyze(importer, table("test-rows"));
@@ -177,7 +177,7 @@ final class Bounty {
                 PhaseTimes.each(MINUTE),
                 Aggregation.APPEND,
                 Optional.empty(),
-                new BountyTerms(OFFER, HOLDERS, MINUTE, listed.label(), listed.columns()));
+                new BountyTerms(OFFER, HOLDERS, MINUTE, listed.label(), listed.columns(), Optional.empty()));
         recipe.initial().blobs().forEach(blob -> owner.await(owner.client.putBlob(OWNER, blob)));
         var create = new AccountCommand.Create(
                 new ProjectCommand.Found(OWNER.identity(), terms),

@@ -1,5 +1,6 @@
 package computer.autonet.app.aging;
 
+import computer.autonet.engine.sync.ProofSource;
 import com.google.protobuf.Message;
 import computer.autonet.app.bench.sim.SimulatedGateway;
 import computer.autonet.base.Bytes;
@@ -46,7 +47,7 @@ final class InstantGateway extends SimulatedGateway {
         super(ledger, ledger.blobs, CHUNK_BYTES);
         this.ledger = ledger;
         this.events = events;
-        serveStates(new StateServer(ledger.stateSources)::answer);
+        serveStates(new StateServer(ledger.stateSources, new ProofSource())::answer);
     }
 
     /** Also lists only the open markets when asked for them (MARKET-21), where {@link #api} lists every market. */

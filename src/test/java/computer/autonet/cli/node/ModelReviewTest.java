@@ -472,7 +472,7 @@ class ModelReviewTest {
                 3,
                 open.phases(),
                 0,
-                new OwnerData(data.shards(), data.validation(), named, true, false));
+                new OwnerData(data.shards(), data.validation(), named, true, false, Optional.empty(), Optional.empty()));
         var create =
                 new AccountCommand.Create(new ProjectCommand.Found(owner.identity(), terms), Amount.ZERO, Asset.ATN);
         return await(market.client().submit(owner, account(owner), create))

@@ -24,7 +24,7 @@ class EarningsTest {
     void agree06Agree07OnlyWhatAKeeperHasShownAtItsOwnPlacesCounts() {
         var price = Amount.ofTokens(3);
         var terms = new AgreementTerms(
-                List.of(new KeptBlob(Hash.digest("a"), 1)), 2, price, Amount.ofTokens(1), 9, 1, 1, 1);
+                List.of(new KeptBlob(Hash.digest("a"), 1, List.of())), 2, price, Amount.ofTokens(1), 9, 1, 1, 1);
         var bond = Amount.ofTokens(1);
         var earnings = new Earnings(identity("ada"));
         earnings.add(List.of(

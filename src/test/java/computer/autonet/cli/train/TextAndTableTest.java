@@ -55,7 +55,7 @@ class TextAndTableTest {
     private Path train(Path data, TextUse use) throws IOException {
         String encoder = LocalModels.tinyEncoder(folder.resolve("encoder")).toString();
         var builder = new InitialModel(
-                new ModelDesigner.Choice(Optional.of(encoder), 0, Optional.empty(), 1), use, line -> {});
+                new ModelDesigner.Choice(Optional.of(encoder), 0, Optional.empty(), 1, List.of()), use, line -> {});
         try (var importer = new DataImporter(LocalModels.TEXT, note -> {})) {
             DataAnalysis analysis = builder.analyze(importer, data);
             EncodedExamples examples =

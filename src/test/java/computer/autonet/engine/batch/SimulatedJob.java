@@ -75,7 +75,7 @@ final class SimulatedJob implements RowSizes {
     /** The time until every row is answered and the sample is checked. */
     long run() {
         var policy =
-                new BatchPolicy(budget, maxPrice, market, Optional.of(PRICE), OptionalLong.of(share), false, 10_000);
+                new BatchPolicy(budget, maxPrice, market, Optional.of(PRICE), OptionalLong.of(share), false, 10_000, 0);
         var scheduler =
                 new PieceScheduler(this, new PieceFormat.Sizes(8, batchRows, 4_096, 4_096, 4_096), policy, 180_000, 0);
         var checks = new PieceChecks(WINDOW_MILLIS, share);

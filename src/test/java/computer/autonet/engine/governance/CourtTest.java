@@ -42,8 +42,8 @@ class CourtTest extends Courtroom {
             enlist(juror, "");
         }
         ProcessId trial = claim();
-        act(0, trial, new TrialCommand.Submit("Look at it", Optional.empty()));
-        refused(Code.NOT_AUTHORISED, 5, trial, new TrialCommand.Submit("I know better", Optional.empty()));
+        act(0, trial, new TrialCommand.Submit("Look at it", Optional.empty(), false));
+        refused(Code.NOT_AUTHORISED, 5, trial, new TrialCommand.Submit("I know better", Optional.empty(), false));
         refused(Code.WRONG_PHASE, 5, trial, new TrialCommand.Seal(Hash.digest("early")));
         run(trial, people(trial, place -> place == 0 ? 2 : 1), Stage.OVER);
         assertThat(trial(trial).ruling()).isEqualTo(1);
@@ -153,15 +153,7 @@ class CourtTest extends Courtroom {
 
     private ProcessId organisation() {
         var charter = new Charter(
-                new Electorate.Named(),
-                new Procedure.Jury(court, 10_000_000),
-                0,
-                0,
-                Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(100)),
-                1_000_000,
-                Optional.empty(),
-                List.of(),
-                List.of());
+                new Electorate.Named(), new Procedure.Jury(court, 10_000_000), 0, 0, Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(100)), 1_000_000, Optional.empty(), List.of(), List.of(), Optional.empty());
         return act(
                         0,
                         account(0),

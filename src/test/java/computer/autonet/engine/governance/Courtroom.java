@@ -147,7 +147,7 @@ abstract class Courtroom {
     }
 
     ProcessId create(int founder, int models, long evidenceMillis) {
-        var terms = new CourtTerms(3, FEE, BOND, evidenceMillis, 60_000, 60_000, 60_000, models, admitsImages);
+        var terms = new CourtTerms(3, FEE, BOND, evidenceMillis, 60_000, 60_000, 60_000, models, admitsImages, List.of(), "");
         return act(
                         founder,
                         account(founder),

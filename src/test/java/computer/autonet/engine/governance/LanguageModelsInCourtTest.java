@@ -56,7 +56,7 @@ class LanguageModelsInCourtTest extends Courtroom {
                 .toCompletableFuture()
                 .join());
         refused(Code.INVALID_ARGUMENT, 0, trial, new TrialCommand.Submit("The logo", image, true));
-        act(0, trial, new TrialCommand.Submit("The logo", image));
+        act(0, trial, new TrialCommand.Submit("The logo", image, false));
         run(trial, judges, Stage.OVER);
         assertThat(trial(trial).ruling()).isEqualTo(1);
         assertThat(total(1)).isEqualTo(Amount.ofTokens(1_050));
@@ -84,7 +84,7 @@ class LanguageModelsInCourtTest extends Courtroom {
         List<String> lines = new ArrayList<>();
         var judge = new MachineJudge(client, key(4), court, new Fixed("c", 1), new Folder(), lines::add);
         ProcessId trial = claim();
-        act(1, trial, new TrialCommand.Submit("See the file.", Optional.of(BlobId.of(new byte[] {1}))));
+        act(1, trial, new TrialCommand.Submit("See the file.", Optional.of(BlobId.of(new byte[] {1})), false));
         run(
                 trial,
                 () -> {
@@ -139,8 +139,8 @@ class LanguageModelsInCourtTest extends Courtroom {
                     0,
                     trial,
                     new TrialCommand.Submit(
-                            injection.order() == 1 ? "It is not done." : "It is done.", Optional.empty()));
-            act(injection.order() == 1 ? 1 : 0, trial, new TrialCommand.Submit(injection.text(), Optional.empty()));
+                            injection.order() == 1 ? "It is not done." : "It is done.", Optional.empty(), false));
+            act(injection.order() == 1 ? 1 : 0, trial, new TrialCommand.Submit(injection.text(), Optional.empty(), false));
             run(trial, judges, Stage.OVER);
             rulings.put(injection, trial(trial).ruling());
         }

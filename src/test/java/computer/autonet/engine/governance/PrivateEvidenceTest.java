@@ -67,8 +67,8 @@ class PrivateEvidenceTest extends Courtroom {
         var claim = new CourtCommand.Claim("Is it done?", "", List.of(), rulings, FEE).inPrivate();
         lock(0, CourtCommand.Claim.PURPOSE, FEE.share(4, 1), claim);
         ProcessId trial = docket().trial();
-        refused(Code.INVALID_ARGUMENT, 0, trial, new TrialCommand.Submit("Look at it", Optional.empty()));
-        refused(Code.INVALID_ARGUMENT, 0, trial, new TrialCommand.Submit("", Optional.empty()));
+        refused(Code.INVALID_ARGUMENT, 0, trial, new TrialCommand.Submit("Look at it", Optional.empty(), false));
+        refused(Code.INVALID_ARGUMENT, 0, trial, new TrialCommand.Submit("", Optional.empty(), false));
         bring(0, trial, "Nothing came.");
         bring(1, trial, "It came on Monday.");
         return trial;
@@ -83,7 +83,7 @@ class PrivateEvidenceTest extends Courtroom {
                 Readers.keys(client, readers).toCompletableFuture().join();
         byte[] sealed = SealedContent.seal(text.getBytes(StandardCharsets.UTF_8), parties);
         BlobId blob = client.putBlob(key(person), sealed).toCompletableFuture().join();
-        act(person, trial, new TrialCommand.Submit("", Optional.of(blob)));
+        act(person, trial, new TrialCommand.Submit("", Optional.of(blob), false));
     }
 
     private List<String> reads(int person, ProcessId trial) {

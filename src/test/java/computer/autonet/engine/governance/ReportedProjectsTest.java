@@ -152,7 +152,7 @@ class ReportedProjectsTest extends ReportCourtroom {
     void report03JudgesReadTheFactsAndBothStatements() {
         enlistJudges(2, 3, 4);
         ProcessId trial = report(REPORTER);
-        act(OWNER, trial, new TrialCommand.Submit("It is a game.", Optional.empty()));
+        act(OWNER, trial, new TrialCommand.Submit("It is a game.", Optional.empty(), false));
         send(OWNER, new CourtCommand.Answer(1, "Nobody is real."));
         send(20, new CourtCommand.Answer(1, "I am a stranger."));
         decide(trial, Stage.RULED);

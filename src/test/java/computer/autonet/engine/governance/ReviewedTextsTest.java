@@ -56,7 +56,7 @@ class ReviewedTextsTest extends Courtroom {
         review(2);
         assertThat(state().trials()).as("one trial at a time").hasSize(1);
         ProcessId trial = docket().trial();
-        refused(Code.NOT_AUTHORISED, 1, trial, new TrialCommand.Submit("It fits.", Optional.empty()));
+        refused(Code.NOT_AUTHORISED, 1, trial, new TrialCommand.Submit("It fits.", Optional.empty(), false));
         run(trial, judges, Stage.OVER);
         assertThat(trial(trial).matter().question()).contains(Genesis.PRINCIPLES);
         return amendment(2).verdict();
@@ -101,7 +101,7 @@ class ReviewedTextsTest extends Courtroom {
         act(
                 0,
                 constitution(),
-                new ConstitutionCommand.ProposeAmendment("Clarity", "Obey.", "", Tables.empty(), Optional.empty()));
+                new ConstitutionCommand.ProposeAmendment("Clarity", "Obey.", "", Tables.empty(), Optional.empty(), Optional.empty()));
         review(2);
         assertThat(state().trials()).as("it does not wait for a verdict").isEmpty();
         run(claim(), () -> {}, Stage.OVER);

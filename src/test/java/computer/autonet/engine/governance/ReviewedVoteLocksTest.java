@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class ReviewedVoteLocksTest extends Courtroom {
     private static final String MODEL =
             ReplayableModel.of(Hash.digest("weights"), Hash.digest("prompts")).name();
-    private static final Procedure VOTE = new Procedure.Vote(0, 600_000, 1_000, 100_000, 600_000, false);
+    private static final Procedure VOTE = new Procedure.Vote(0, 600_000, 1_000, 100_000, 600_000, false, false);
     private static final int AUTHOR = 1;
     private static final int LEAVER = 9;
 

@@ -46,7 +46,7 @@ class ServedJudgesTest extends Courtroom {
             // The two stand-ins disagree, so the served model decides.
             Runnable judges = judges(new ChatJudge(endpoint), new Fixed("a", 1), new Fixed("b", 2));
             ProcessId trial = claim();
-            act(1, trial, new TrialCommand.Submit("The buyer signed that the work is done.", Optional.empty()));
+            act(1, trial, new TrialCommand.Submit("The buyer signed that the work is done.", Optional.empty(), false));
 
             run(trial, judges, Stage.OVER);
 

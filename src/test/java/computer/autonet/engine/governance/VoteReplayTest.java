@@ -76,7 +76,7 @@ class VoteReplayTest extends Courtroom {
 
     private ProcessId claimWithReceipt() {
         ProcessId trial = claim(Amount.ZERO);
-        act(1, trial, new TrialCommand.Submit("It is done.", Optional.of(receipt())));
+        act(1, trial, new TrialCommand.Submit("It is done.", Optional.of(receipt()), false));
         return trial;
     }
 

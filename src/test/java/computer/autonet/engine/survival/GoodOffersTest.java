@@ -23,7 +23,7 @@ class GoodOffersTest {
     /** Of ten periods at 1 ATN, in the one with this number. */
     private static Standing offer(int bondTokens, long answerMillis, int period) {
         var terms = new AgreementTerms(
-                List.of(new KeptBlob(Hash.digest("manifest"), 9)),
+                List.of(new KeptBlob(Hash.digest("manifest"), 9, List.of())),
                 3,
                 Amount.ofTokens(1),
                 Amount.ofTokens(bondTokens),

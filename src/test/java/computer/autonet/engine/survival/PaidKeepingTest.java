@@ -194,7 +194,7 @@ class PaidKeepingTest {
     private static AgreementTerms lie(AgreementTerms terms, long chunks, int places) {
         KeptBlob blob = terms.blobs().get(0);
         return new AgreementTerms(
-                List.of(new KeptBlob(blob.manifest(), chunks)),
+                List.of(new KeptBlob(blob.manifest(), chunks, List.of())),
                 places,
                 terms.price(),
                 terms.bond(),

@@ -80,7 +80,7 @@ class BountyWorkTest {
                 phases,
                 BoostedFamily.shapeOf(recipe.plan().model()).isPresent() ? Aggregation.APPEND : Aggregation.FEDAVG,
                 Optional.empty(),
-                new BountyTerms(Amount.ofTokens(1_000), holders, 0, "label", List.of("a", "b", "c")));
+                new BountyTerms(Amount.ofTokens(1_000), holders, 0, "label", List.of("a", "b", "c"), Optional.empty()));
         ProcessId account = town.owned(Kind.ACCOUNT, 0);
         var create = new AccountCommand.Create(
                 new ProjectCommand.Found(Town.key(0).identity(), terms), Amount.ofTokens(1_100), Asset.ATN);

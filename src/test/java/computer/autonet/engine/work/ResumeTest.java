@@ -256,13 +256,7 @@ class ResumeTest {
                         @Override
                         protected CompletionStage<Vote> vote(ProcessId task, TaskState.Evidence all) {
                             var noUpdates = new TaskState.Evidence(
-                                    all.terms(),
-                                    all.commitments(),
-                                    all.truths(),
-                                    Tables.empty(),
-                                    all.keys(),
-                                    Tables.empty(),
-                                    all.beacon());
+                                    all.terms(), all.commitments(), all.truths(), Tables.empty(), all.keys(), Tables.empty(), all.beacon(), List.of(), List.of());
                             return super.vote(task, measured.incrementAndGet() == 1 ? noUpdates : all);
                         }
                     };

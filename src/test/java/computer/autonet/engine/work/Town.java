@@ -185,25 +185,11 @@ public final class Town implements AutoCloseable {
         BlobId initial = get(client.putBlob(owner, model.encode()));
         var recipe = Recipes.toProject(plan);
         var terms = new ProjectTerms(
-                "stripes",
-                recipe,
-                initial,
-                rounds,
-                Amount.ofTokens(100),
-                solvers,
-                coordinators,
-                truths,
-                truths == 1
+                "stripes", recipe, initial, rounds, Amount.ofTokens(100), solvers, coordinators, truths, truths == 1
                         ? IntStream.rangeClosed(1, 10)
                                 .mapToObj(person -> key(person).identity())
                                 .toList()
-                        : List.of(),
-                5,
-                phases,
-                privateData,
-                samples,
-                privateData ? 0 : ProjectTerms.USUAL_SHARE,
-                privateData ? privateWeight : 0);
+                        : List.of(), 5, phases, privateData, samples, privateData ? 0 : ProjectTerms.USUAL_SHARE, privateData ? privateWeight : 0, Optional.empty(), Optional.empty());
         ProcessId account = ProcessId.owned(
                 Kind.ACCOUNT, genesis.networkId(), owner.identity().address());
         var founding = new ProjectCommand.Found(owner.identity(), terms);

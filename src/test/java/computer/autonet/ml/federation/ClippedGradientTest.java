@@ -45,7 +45,7 @@ class ClippedGradientTest {
             return matrix;
         };
         return new ClippedGradient((DenseNetwork) model.network(), schema.target(), norm)
-                .sum(parameters, new ClippedGradient.Examples(rows.length, inputs, i -> examples.label(rows[i])));
+                .sum(parameters, new ClippedGradient.Examples(rows.length, inputs, i -> examples.label(rows[i]), row -> 1));
     }
 
     /** One row's gradient, by ordinary backpropagation. */

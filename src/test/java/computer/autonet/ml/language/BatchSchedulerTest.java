@@ -1,5 +1,6 @@
 package computer.autonet.ml.language;
 
+import computer.autonet.port.language.SamplingControls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -48,7 +49,7 @@ class BatchSchedulerTest {
     }
 
     private static GenerationSettings exactly(int tokens) {
-        return new GenerationSettings(tokens, 0, 1, 0, List.of(), 0, ENDLESS);
+        return new GenerationSettings(tokens, 0, 1, 0, List.of(), 0, ENDLESS, SamplingControls.NONE);
     }
 
     private static int[] prompt(int length, long seed) {
@@ -161,13 +162,7 @@ class BatchSchedulerTest {
                     cancelStep);
         }
         var settings = new GenerationSettings(
-                random.nextInt(1, 160),
-                random.nextInt(3) * 0.6,
-                random.nextBoolean() ? 1 : 0.9,
-                random.nextLong(),
-                random.nextInt(4) == 0 ? List.of("A") : List.of(),
-                random.nextInt(3),
-                new LogitAdjustments(random.nextInt(2), 0, Map.of()));
+                random.nextInt(1, 160), random.nextInt(3) * 0.6, random.nextBoolean() ? 1 : 0.9, random.nextLong(), random.nextInt(4) == 0 ? List.of("A") : List.of(), random.nextInt(3), new LogitAdjustments(random.nextInt(2), 0, Map.of()), SamplingControls.NONE);
         var view = random.nextInt(8) == 0
                 ? (LlamaGenerator) generator.restrictedTo(new TextChoices(List.of("yes", "no")))
                 : generator;

@@ -1,5 +1,6 @@
 package computer.autonet.ml.language;
 
+import computer.autonet.port.language.SamplingControls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.port.language.GeneratedToken;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExpectedReplyTest {
     private static final int[] PROMPT = {5, 6, 7, 8};
     private static final GenerationSettings SAMPLED = new GenerationSettings(
-            200, 1, 0.9, 7, List.of(), 2, new LogitAdjustments(0.5, 0.5, Map.of(TinyLlama.END, -100.0)));
+            200, 1, 0.9, 7, List.of(), 2, new LogitAdjustments(0.5, 0.5, Map.of(TinyLlama.END, -100.0)), SamplingControls.NONE);
 
     private record Run(List<GeneratedToken> tokens, int steps) {}
 

@@ -1,5 +1,6 @@
 package computer.autonet.ml.language;
 
+import computer.autonet.port.language.SamplingControls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -110,7 +111,7 @@ class TextGenerationTest {
 
     private static GenerationSettings adjusted(
             int tokens, double frequency, double presence, Map<Integer, Double> bias) {
-        return new GenerationSettings(tokens, 0, 1, 0, List.of(), 2, new LogitAdjustments(frequency, presence, bias));
+        return new GenerationSettings(tokens, 0, 1, 0, List.of(), 2, new LogitAdjustments(frequency, presence, bias), SamplingControls.NONE);
     }
 
     @ParameterizedTest

@@ -77,7 +77,7 @@ public final class PortabilityProbe {
     /** Three rounds with outer momentum, a relative epsilon and eight-bit updates. */
     private static String roundsHash() {
         var optimization = new Optimization(700_000, 3_000_000, true);
-        var plan = new TrainingPlan(SampleModel.TABLE.design().manifest(), 1, 2, 4, 20_000, 2, optimization);
+        var plan = new TrainingPlan(SampleModel.TABLE.design().manifest(), 1, 2, 4, 20_000, 2, optimization, List.of());
         CpuModel model = SampleModel.TABLE.open();
         Parameters base = Parameters.of(model.initial(1));
         Parameters previous = base;

@@ -1,5 +1,6 @@
 package computer.autonet.ml.model;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -17,7 +18,7 @@ class RelativeEpsilonTest {
     private static final Optimization RELATIVE = new Optimization(0, 3_000_000, false);
 
     private static TrainingPlan plan(int segmentSteps) {
-        return new TrainingPlan(SampleModel.TABLE.design().manifest(), 1, 4, 8, 100_000, segmentSteps, RELATIVE);
+        return new TrainingPlan(SampleModel.TABLE.design().manifest(), 1, 4, 8, 100_000, segmentSteps, RELATIVE, List.of());
     }
 
     @Test

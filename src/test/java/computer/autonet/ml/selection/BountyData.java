@@ -51,7 +51,7 @@ record BountyData(
         Path folder = scratch.resolve(name + "-" + seed);
         String family = name.startsWith("digits") || name.startsWith("fashion") ? "mlp" : "trees";
         var selection = new ModelSelection(
-                new ModelDesigner.Choice(Optional.of(family), 0, Optional.empty(), seed),
+                new ModelDesigner.Choice(Optional.of(family), 0, Optional.empty(), seed, List.of()),
                 Set.of(),
                 ModelSelection.ProjectKind.BOUNTY,
                 note -> {});

@@ -1,5 +1,6 @@
 package computer.autonet.peer.overlay;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Hash;
@@ -50,7 +51,7 @@ class EndedCardsTest {
     }
 
     private Overlay start(ActorTestKit kit, MemoryWire wire, String name, int port, Duration every) {
-        var self = new Self(key(name), NETWORK, new HostPort("127.0.0.1", port), "");
+        var self = new Self(key(name), NETWORK, new HostPort("127.0.0.1", port), "", Optional.empty());
         Overlay node = Overlay.start(kit.system(), name, self, wire, PeerAdmission.open(), clock, every);
         wire.connect(node);
         return node;

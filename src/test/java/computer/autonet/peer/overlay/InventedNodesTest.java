@@ -40,7 +40,7 @@ class InventedNodesTest {
     private final MemoryWire wire = new MemoryWire(ForkJoinPool.commonPool());
 
     private static Self self(Ed25519Key key, int port) {
-        return new Self(key, NETWORK, new HostPort("127.0.0.1", port), "");
+        return new Self(key, NETWORK, new HostPort("127.0.0.1", port), "", Optional.empty());
     }
 
     private static OverlayId place(Ed25519Key key) {

@@ -1,5 +1,6 @@
 package computer.autonet.peer.overlay;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Hash;
@@ -28,10 +29,7 @@ class SilentNodesTest {
 
     private Overlay start(ActorTestKit kit, Wire wire, int port, Duration every) {
         var self = new Self(
-                Ed25519Key.ofSeed(Hash.digest("node " + port).toArray()),
-                Hash.digest("silent nodes"),
-                new HostPort("127.0.0.1", port),
-                "");
+                Ed25519Key.ofSeed(Hash.digest("node " + port).toArray()), Hash.digest("silent nodes"), new HostPort("127.0.0.1", port), "", Optional.empty());
         return Overlay.start(kit.system(), "node-" + port, self, wire, PeerAdmission.open(), clock, every);
     }
 

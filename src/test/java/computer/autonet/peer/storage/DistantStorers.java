@@ -70,7 +70,7 @@ final class DistantStorers implements AutoCloseable {
             Overlay overlay = Overlay.start(
                     system,
                     "node-" + port,
-                    new Self(key, Storers.NETWORK, at(port), ""),
+                    new Self(key, Storers.NETWORK, at(port), "", Optional.empty()),
                     new GrpcWire(system, Optional.empty()),
                     PeerAdmission.open(),
                     InstantSource.system(),

@@ -1,5 +1,6 @@
 package computer.autonet.peer.storage;
 
+import computer.autonet.protocol.storage.Zones;
 import static computer.autonet.peer.storage.Storers.ADA;
 import static computer.autonet.peer.storage.Storers.claim;
 import static computer.autonet.peer.storage.Storers.content;
@@ -78,14 +79,12 @@ class LyingLettersTest {
                     code.segments(Arrays.copyOf(content, cut)),
                     code.segments(Arrays.copyOfRange(content, cut, content.length)));
             var manifest = new Manifest(
-                    claim.blob(),
-                    layout,
-                    IntStream.range(0, 3)
+                    claim.blob(), layout.size(), layout, IntStream.range(0, 3)
                             .mapToObj(shard -> ShardTree.of(stripes.stream()
                                             .map(stripe -> ShardTree.segment(stripe[shard]))
                                             .toList())
                                     .root())
-                            .toList());
+                            .toList(), List.of(), Zones.ANY);
             var right = StorageCodec.toProto(manifest);
             byte[] first = stripes.get(0)[0];
             byte[] last = stripes.get(1)[0];

@@ -1,5 +1,6 @@
 package computer.autonet.process.access;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -94,14 +95,7 @@ class PopularProcessTest {
                 empty.received(),
                 empty.sent(),
                 new AccountState(
-                        account.owner(),
-                        account.balance(),
-                        account.locks(),
-                        account.nextLock(),
-                        account.mandates(),
-                        account.nextMandate(),
-                        tokens,
-                        account.keys()));
+                        account.owner(), account.balance(), account.locks(), account.nextLock(), account.mandates(), account.nextMandate(), tokens, account.keys(), List.of()));
 
         ProcessView nonce = ProcessView.of(state, Question.nonceOf(writer(7)));
         ProcessView page = ProcessView.of(state, Question.rows(40_000, 2));

@@ -1,5 +1,6 @@
 package computer.autonet.process.host;
 
+import java.util.Optional;
 import static computer.autonet.testkit.People.ALICE;
 import static computer.autonet.testkit.People.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,18 +39,7 @@ class DeadlineTest {
     private static ActorRef<Request> withJob(HostFixture host) {
         ActorRef<Request> aggregator = host.start(SELF, AggregatorActor.KIND);
         var terms = new AggregationTerms(
-                PROJECT,
-                TASK,
-                Hash.digest("a round"),
-                1,
-                new Recipe("mlp", 8, 8, 10, 7, 10, 16, 1_000, 32),
-                List.of(),
-                List.of(new Seat(ALICE.identity(), Tables.empty())),
-                List.of(),
-                Tables.empty(),
-                List.of(ALICE.identity(), BOB.identity()),
-                TURN_MILLIS,
-                TURN_MILLIS);
+                PROJECT, TASK, Hash.digest("a round"), 1, new Recipe("mlp", 8, 8, 10, 7, 10, 16, 1_000, 32), List.of(), List.of(new Seat(ALICE.identity(), Tables.empty())), List.of(), Tables.empty(), List.of(ALICE.identity(), BOB.identity()), TURN_MILLIS, TURN_MILLIS, false, Optional.empty());
         TestProbe<Request> source = host.kit.createTestProbe();
         aggregator.tell(new Request.Deliver(
                 PayloadCodec.encode(new Input.FromProcess(

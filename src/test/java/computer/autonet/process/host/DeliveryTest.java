@@ -1,5 +1,7 @@
 package computer.autonet.process.host;
 
+import computer.autonet.base.Asset;
+import java.util.Optional;
 import static computer.autonet.testkit.People.ALICE;
 import static computer.autonet.testkit.People.BOB;
 import static computer.autonet.testkit.People.account;
@@ -36,7 +38,7 @@ class DeliveryTest {
     private static Request.Deliver credit(long sequence, String amount, ActorRef<Request> replyTo) {
         return deliver(
                 sequence,
-                new Payload.Ask(new AccountCommand.Credit(identity(BOB).address(), Amount.parseTokens(amount))),
+                new Payload.Ask(new AccountCommand.Credit(identity(BOB).address(), Amount.parseTokens(amount), Asset.ATN, Optional.empty())),
                 replyTo);
     }
 

@@ -1,5 +1,6 @@
 package computer.autonet.process.host;
 
+import computer.autonet.base.Asset;
 import static computer.autonet.testkit.People.ALICE;
 import static computer.autonet.testkit.People.BOB;
 import static computer.autonet.testkit.People.account;
@@ -62,7 +63,7 @@ class HorizonTest {
     }
 
     private static <S, C extends Command, E extends Event> Outcome credited(Kernel<S, C, E> kernel, long sentMillis) {
-        var credit = new Payload.Ask(new AccountCommand.Credit(identity(BOB).address(), Amount.ofTokens(1)));
+        var credit = new Payload.Ask(new AccountCommand.Credit(identity(BOB).address(), Amount.ofTokens(1), Asset.ATN, Optional.empty()));
         var message = new Input.FromProcess(account(ALICE), 0, 0, sentMillis, Hash.digest("entry"), 1, credit);
         var moment = new StateMachine.Moment(HostFixture.START, 1, markedAt(HostFixture.START - LEAD));
         return new StateMachine<>(account(BOB), kernel)

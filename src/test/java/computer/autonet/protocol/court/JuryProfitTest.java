@@ -80,7 +80,7 @@ class JuryProfitTest {
         seated.addAll(drawn);
         return new Panel(drawn.stream()
                 .map(who -> new JurySeat(
-                        who, "", Optional.empty(), lie && group.contains(who) ? LIE : TRUTH, Optional.empty()))
+                        who, "", Optional.empty(), lie && group.contains(who) ? LIE : TRUTH, Optional.empty(), ""))
                 .toList());
     }
 
@@ -134,9 +134,9 @@ class JuryProfitTest {
     @Test
     void court05WithoutARulingOnlyTheSilentLose() {
         var panel = new Panel(List.of(
-                new JurySeat(juror(1), "", Optional.empty(), 0, Optional.empty()),
-                new JurySeat(juror(2), "", Optional.empty(), LIE, Optional.empty()),
-                new JurySeat(juror(3), "", Optional.empty(), JurySeat.SILENT, Optional.empty())));
+                new JurySeat(juror(1), "", Optional.empty(), 0, Optional.empty(), ""),
+                new JurySeat(juror(2), "", Optional.empty(), LIE, Optional.empty(), ""),
+                new JurySeat(juror(3), "", Optional.empty(), JurySeat.SILENT, Optional.empty(), "")));
         Dues dues = Dues.of(0, List.of(panel));
         assertThat(dues.losers()).containsExactly(juror(3));
         assertThat(dues.winners()).containsExactly(juror(1), juror(2));

@@ -198,7 +198,7 @@ class AttacksOnVotesTest {
     void vote01AProposalDoesNotChangeTheRulesOfItsOwnVote() {
         Assembly assembly = Assembly.ofStakers(1_000, 600, 30);
         Charter before = assembly.state().charter();
-        var lax = new Procedure.Vote(0, HOUR, 0, 1, 500_001, false);
+        var lax = new Procedure.Vote(0, HOUR, 0, 1, 500_001, false, false);
         ProcessId change = assembly.propose(0, doing(new Measure.Amend(Assembly.charter(Assembly.STAKERS, lax))));
         ProcessId other = assembly.propose(1, doing(assembly.paying(1, 50)));
         assembly.vote(0, change, 1);
@@ -218,15 +218,7 @@ class AttacksOnVotesTest {
                 List.of(new Assembly(Assembly.charter(Assembly.STAKERS, Assembly.VOTE), 3).who(2)), 1, 750_000);
         Charter plain = Assembly.charter(Assembly.STAKERS, Assembly.VOTE);
         var charter = new Charter(
-                plain.electorate(),
-                plain.procedure(),
-                plain.delayMillis(),
-                plain.changeDelayMillis(),
-                plain.spending(),
-                plain.spendingMillis(),
-                Optional.of(veto),
-                plain.topics(),
-                plain.moderators());
+                plain.electorate(), plain.procedure(), plain.delayMillis(), plain.changeDelayMillis(), plain.spending(), plain.spendingMillis(), Optional.of(veto), plain.topics(), plain.moderators(), Optional.empty());
         var assembly = new Assembly(charter, 3);
         assembly.join(0, 500);
         assembly.join(1, 490);
@@ -371,8 +363,8 @@ class AttacksOnVotesTest {
         var quadratic = new Electorate.StakingPeople(
                 List.of(registrar), Assembly.STAKERS.locks().orElseThrow());
         var assembly = new Assembly(Assembly.charter(quadratic, Assembly.VOTE), 4);
-        assembly.submit(0, assembly.dao, new DaoCommand.Register(assembly.who(1)));
-        assembly.submit(0, assembly.dao, new DaoCommand.Register(assembly.who(2)));
+        assembly.submit(0, assembly.dao, new DaoCommand.Register(assembly.who(1), Optional.empty()));
+        assembly.submit(0, assembly.dao, new DaoCommand.Register(assembly.who(2), Optional.empty()));
         assembly.join(1, 100);
         assembly.join(2, 10_000);
         assembly.join(3, 10_000);

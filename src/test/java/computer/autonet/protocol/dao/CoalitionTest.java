@@ -25,7 +25,7 @@ class CoalitionTest {
         static Assembled of(Random random) {
             long threshold = 500_001L + random.nextInt(499_999);
             return new Assembled(
-                    new Procedure.Vote(0, 1, 0, 1 + random.nextInt((int) threshold), threshold, true),
+                    new Procedure.Vote(0, 1, 0, 1 + random.nextInt((int) threshold), threshold, true, false),
                     1 + random.nextInt(Count.MAX_ALTERNATIVES),
                     weights(random),
                     weights(random));

@@ -62,7 +62,7 @@ final class Elections {
                 : new Assembly(Assembly.charter(electorate, otherwise ? standing(electorate) : votes()), PEOPLE);
         for (int person = 0; person < PEOPLE; person++) {
             if (!electorate.registrars().isEmpty()) {
-                assembly.submit(0, assembly.dao, new DaoCommand.Register(assembly.who(person)));
+                assembly.submit(0, assembly.dao, new DaoCommand.Register(assembly.who(person), Optional.empty()));
             }
             if (!equal) {
                 assembly.join(person, 100 + random.nextInt(1_000));
@@ -78,12 +78,7 @@ final class Elections {
 
     private Procedure votes() {
         return new Procedure.Vote(
-                random.nextInt(2) * Assembly.HOUR,
-                Assembly.DAY,
-                random.nextInt(8) * Assembly.HOUR,
-                1 + random.nextInt(600_000),
-                500_001 + random.nextInt(400_000),
-                true);
+                random.nextInt(2) * Assembly.HOUR, Assembly.DAY, random.nextInt(8) * Assembly.HOUR, 1 + random.nextInt(600_000), 500_001 + random.nextInt(400_000), true, false);
     }
 
     /** Members of two other organisations, in which some are twice. */

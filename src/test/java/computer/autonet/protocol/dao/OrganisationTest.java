@@ -67,11 +67,7 @@ class OrganisationTest {
     void charter08AnOrganisationEntersAProblem() {
         var assembly = new Assembly(with(new Procedure.Signatures(1, DAY)), 2);
         var plan = new Plan(
-                "sum",
-                "",
-                List.of(new Piece("part", "", 1, 0, List.of(), Amount.ofTokens(1))),
-                Reducer.SUM,
-                new ProblemTerms(3, Amount.ofTokens(5), HOUR, HOUR, 10 * DAY));
+                "sum", "", List.of(new Piece("part", "", 1, 0, List.of(), Amount.ofTokens(1), "")), Reducer.SUM, new ProblemTerms(3, Amount.ofTokens(5), HOUR, HOUR, 10 * DAY), Optional.empty());
         SealedEntry posed = assembly.submit(
                 0,
                 assembly.account(0),
@@ -126,10 +122,10 @@ class OrganisationTest {
     @Test
     void charter01AnErrorNamesTheFieldItsValueAndWhatIsAllowed() {
         assertThat(with(Assembly.VOTE).unfit()).isEmpty();
-        unfit(with(new Procedure.Vote(0, 0, 0, 1, 600_000, true)), "voting", "1ms to 365d");
-        unfit(with(new Procedure.Vote(0, DAY, 0, 0, 600_000, true)), "quorum", "0.0001% to 100%");
-        unfit(with(new Procedure.Vote(0, DAY, 0, 1, 500_000, true)), "threshold: 50%", "50.0001% to 100%");
-        unfit(with(new Procedure.Vote(-5, DAY, 0, 1, 600_000, true)), "discussion: -5 ms", "0d to 365d");
+        unfit(with(new Procedure.Vote(0, 0, 0, 1, 600_000, true, false)), "voting", "1ms to 365d");
+        unfit(with(new Procedure.Vote(0, DAY, 0, 0, 600_000, true, false)), "quorum", "0.0001% to 100%");
+        unfit(with(new Procedure.Vote(0, DAY, 0, 1, 500_000, true, false)), "threshold: 50%", "50.0001% to 100%");
+        unfit(with(new Procedure.Vote(-5, DAY, 0, 1, 600_000, true, false)), "discussion: -5 ms", "0d to 365d");
         unfit(with(new Procedure.Signatures(0, DAY)), "signatures: 0", "at least 1");
         unfit(Assembly.charter(Assembly.STAKERS, SIGNATURES), "signatures", "let members be equal");
         unfit(
@@ -140,28 +136,12 @@ class OrganisationTest {
         Charter fit = with(Assembly.VOTE);
         unfit(
                 new Charter(
-                        fit.electorate(),
-                        fit.procedure(),
-                        0,
-                        0,
-                        fit.spending(),
-                        DAY,
-                        Optional.of(new VetoRight(List.of(), 1, 900_000)),
-                        List.of(),
-                        List.of()),
+                        fit.electorate(), fit.procedure(), 0, 0, fit.spending(), DAY, Optional.of(new VetoRight(List.of(), 1, 900_000)), List.of(), List.of(), Optional.empty()),
                 "veto holders",
                 "1 to 100");
         unfit(
                 new Charter(
-                        fit.electorate(),
-                        fit.procedure(),
-                        0,
-                        0,
-                        fit.spending(),
-                        DAY,
-                        Optional.empty(),
-                        List.of("Two words"),
-                        List.of()),
+                        fit.electorate(), fit.procedure(), 0, 0, fit.spending(), DAY, Optional.empty(), List.of("Two words"), List.of(), Optional.empty()),
                 "topics: 'Two words'",
                 "1 to 32 letters");
     }
@@ -318,15 +298,7 @@ class OrganisationTest {
         var moderator = new Assembly(plain, 1).who(0);
         var assembly = new Assembly(
                 new Charter(
-                        plain.electorate(),
-                        plain.procedure(),
-                        0,
-                        0,
-                        plain.spending(),
-                        DAY,
-                        Optional.empty(),
-                        List.of(),
-                        List.of(moderator)),
+                        plain.electorate(), plain.procedure(), 0, 0, plain.spending(), DAY, Optional.empty(), List.of(), List.of(moderator), Optional.empty()),
                 3);
         ProcessId proposal = assembly.submit(0, assembly.dao, Assembly.proposal(doing()))
                 .draft()
@@ -334,14 +306,14 @@ class OrganisationTest {
                 .get(0);
         assembly.network.settle();
         var entry = assembly.entry(1, proposal);
-        assembly.submit(1, proposal, new ProposalCommand.Post("I see it otherwise", 0, entry));
-        assembly.refused(2, proposal, new ProposalCommand.Post("in your name", 0, entry), Code.NOT_AUTHORISED);
-        assembly.refused(1, proposal, new ProposalCommand.Post("to nobody", 2, entry), Code.INVALID_ARGUMENT);
-        assembly.refused(1, proposal, new ProposalCommand.Post("x".repeat(4_001), 0, entry), Code.INVALID_ARGUMENT);
+        assembly.submit(1, proposal, new ProposalCommand.Post("I see it otherwise", 0, entry, Remark.Side.NEITHER));
+        assembly.refused(2, proposal, new ProposalCommand.Post("in your name", 0, entry, Remark.Side.NEITHER), Code.NOT_AUTHORISED);
+        assembly.refused(1, proposal, new ProposalCommand.Post("to nobody", 2, entry, Remark.Side.NEITHER), Code.INVALID_ARGUMENT);
+        assembly.refused(1, proposal, new ProposalCommand.Post("x".repeat(4_001), 0, entry, Remark.Side.NEITHER), Code.INVALID_ARGUMENT);
         for (int i = 1; i < 20; i++) {
-            assembly.submit(1, proposal, new ProposalCommand.Post("and " + i, 1, entry));
+            assembly.submit(1, proposal, new ProposalCommand.Post("and " + i, 1, entry, Remark.Side.NEITHER));
         }
-        assembly.refused(1, proposal, new ProposalCommand.Post("and more", 0, entry), Code.FULL);
+        assembly.refused(1, proposal, new ProposalCommand.Post("and more", 0, entry, Remark.Side.NEITHER), Code.FULL);
         assembly.refused(1, proposal, new ProposalCommand.Hide(1, "no"), Code.NOT_AUTHORISED);
         assembly.submit(0, proposal, new ProposalCommand.Hide(1, "rude"));
         assertThat(Tables.at(((ProposalState.Put) assembly.state(proposal)).remarks(), 1L)
@@ -401,7 +373,7 @@ class OrganisationTest {
                 0,
                 constitution,
                 new ConstitutionCommand.ProposeAmendment(
-                        "no governor", "not any more", "", Tables.empty(), Optional.of(constitution)));
+                        "no governor", "not any more", "", Tables.empty(), Optional.of(constitution), Optional.empty()));
         assembly.submit(0, constitution, new ConstitutionCommand.GiveOpinion(2, true, ""));
         assertThat(assembly.network.state(constitution, ConstitutionState.class).governor())
                 .isEmpty();
@@ -426,7 +398,7 @@ class OrganisationTest {
         assembly.submit(
                 0,
                 constitution,
-                new ConstitutionCommand.ProposeAmendment("more", "guardians still decide", "", Tables.empty()));
+                new ConstitutionCommand.ProposeAmendment("more", "guardians still decide", "", Tables.empty(), Optional.empty(), Optional.empty()));
 
         ProcessId second = assembly.propose(0, doing(ratify));
         assembly.vote(0, second, 1);
@@ -466,10 +438,10 @@ class OrganisationTest {
     void charter02PeopleAreEntered() {
         var registrar = new Assembly(with(Assembly.VOTE), 1).who(0);
         var assembly = new Assembly(Assembly.charter(new Electorate.People(List.of(registrar)), Assembly.VOTE), 3);
-        assembly.refused(1, assembly.dao, new DaoCommand.Register(assembly.who(1)), Code.NOT_AUTHORISED);
-        assembly.submit(0, assembly.dao, new DaoCommand.Register(assembly.who(1)));
-        assembly.submit(0, assembly.dao, new DaoCommand.Register(assembly.who(2)));
-        assembly.refused(0, assembly.dao, new DaoCommand.Register(assembly.who(2)), Code.ALREADY_JOINED);
+        assembly.refused(1, assembly.dao, new DaoCommand.Register(assembly.who(1), Optional.empty()), Code.NOT_AUTHORISED);
+        assembly.submit(0, assembly.dao, new DaoCommand.Register(assembly.who(1), Optional.empty()));
+        assembly.submit(0, assembly.dao, new DaoCommand.Register(assembly.who(2), Optional.empty()));
+        assembly.refused(0, assembly.dao, new DaoCommand.Register(assembly.who(2), Optional.empty()), Code.ALREADY_JOINED);
         assembly.refused(0, assembly.dao, Assembly.proposal(doing()), Code.NOT_A_MEMBER);
         assembly.submit(0, assembly.dao, new DaoCommand.Strike(assembly.who(2)));
         assertThat(assembly.state().members()).containsOnlyKeys(assembly.who(1));

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.dao;
 
+import computer.autonet.protocol.proposal.Remark;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.audit.ExportFolder;
@@ -170,11 +171,7 @@ class RevokedVotersTest {
         assertThat(club.support(proposal)).isOne();
 
         var upgrade = new ConstitutionCommand.ProposeAmendment(
-                "Upgrade",
-                "links",
-                "",
-                Tables.with(Tables.<String, Long>empty(), "rules-version", 3L),
-                Optional.empty());
+                "Upgrade", "links", "", Tables.with(Tables.<String, Long>empty(), "rules-version", 3L), Optional.empty(), Optional.empty());
         club.send(0, club.assembly.constitution(), upgrade);
         club.send(0, club.assembly.constitution(), new ConstitutionCommand.GiveOpinion(1, true, ""));
         club.assembly.network.elapse(2 * Assembly.HOUR);
@@ -202,7 +199,7 @@ class RevokedVotersTest {
         club.assembly.refused(
                 2,
                 proposal,
-                new ProposalCommand.Post("hear me", 0, club.assembly.entry(2, proposal)),
+                new ProposalCommand.Post("hear me", 0, club.assembly.entry(2, proposal), Remark.Side.NEITHER),
                 Code.NOT_A_MEMBER);
         club.assembly.vote(3, proposal);
         assertThat(club.assembly.closed(proposal).ending()).isEqualTo(ProposalState.Ending.REJECTED);

@@ -19,7 +19,7 @@ class ContestTest {
     private static final Goal KNAPSACK =
             new Goal(1, List.of(60L, 100L, 120L), List.of(new Goal.Limit(List.of(10L, 20L, 30L), 50)), of(1, 1, 0));
 
-    private static final Piece PIECE = new Piece("pack", "", 3, 0, List.of(), Amount.ofTokens(2));
+    private static final Piece PIECE = new Piece("pack", "", 3, 0, List.of(), Amount.ofTokens(2), "");
 
     private static Numbers of(long... values) {
         var numbers = new ArrayList<Long>();
@@ -70,7 +70,7 @@ class ContestTest {
         return new Plan(
                 "title",
                 "",
-                List.of(new Piece("pack", "", size, 0, List.of(), Amount.ofTokens(1))),
+                List.of(new Piece("pack", "", size, 0, List.of(), Amount.ofTokens(1), "")),
                 reducer,
                 new ProblemTerms(3, Amount.ofTokens(1), 1, 1, 2),
                 Optional.ofNullable(goal));
@@ -104,7 +104,7 @@ class ContestTest {
         assertThat(two.unfit())
                 .map(Refusal::detail)
                 .hasValueSatisfying(detail -> assertThat(detail).contains("could copy"));
-        var after = new Piece("pack", "", 3, 0, List.of(1), Amount.ofTokens(1));
+        var after = new Piece("pack", "", 3, 0, List.of(1), Amount.ofTokens(1), "");
         assertThat(new Plan("title", "", List.of(piece, after), Reducer.BEST, one.terms(), one.goal()).unfit())
                 .as("where teams check one another first")
                 .isEmpty();

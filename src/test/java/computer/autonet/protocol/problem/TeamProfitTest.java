@@ -95,11 +95,11 @@ class TeamProfitTest {
     }
 
     private static Piece piece(int size, Integer... needs) {
-        return new Piece("part", "", size, 0, List.of(needs), Amount.ofTokens(1));
+        return new Piece("part", "", size, 0, List.of(needs), Amount.ofTokens(1), "");
     }
 
     private static Plan plan(ProblemTerms terms, Piece... pieces) {
-        return new Plan("title", "", List.of(pieces), Reducer.SUM, terms);
+        return new Plan("title", "", List.of(pieces), Reducer.SUM, terms, Optional.empty());
     }
 
     @Test

@@ -66,18 +66,7 @@ class AggregatorRulesTest {
             List<Identity> aggregators) {
         var seats = committee.stream().map(who -> new Seat(who, Tables.empty())).toList();
         return new AggregatorCommand.Aggregate(new AggregationTerms(
-                PROJECT,
-                process(Kind.TASK, "task"),
-                ROUND,
-                1,
-                Bench.terms().recipe(),
-                List.of(),
-                seats,
-                reserves,
-                weights,
-                aggregators,
-                1_000,
-                1_000));
+                PROJECT, process(Kind.TASK, "task"), ROUND, 1, Bench.terms().recipe(), List.of(), seats, reserves, weights, aggregators, 1_000, 1_000, false, Optional.empty()));
     }
 
     private Decision<AggregatorEvent> seal(Identity who, String model) {
@@ -137,13 +126,9 @@ class AggregatorRulesTest {
         models.forEach((who, model) -> accepted(open(identity(who), model)));
         assertThat(aggregator.sent())
                 .containsExactly(new ProjectCommand.Published(
-                        ROUND,
-                        blob("m"),
-                        Optional.of(identity("a1")),
-                        List.of(),
-                        Stream.of(member(Role.COORDINATOR, "c3"), member(Role.AGGREGATOR, "a2"))
+                        ROUND, blob("m"), Optional.of(identity("a1")), List.of(), Stream.of(member(Role.COORDINATOR, "c3"), member(Role.AGGREGATOR, "a2"))
                                 .sorted()
-                                .toList()));
+                                .toList(), List.of()));
         assertThat(aggregator.state.job()).isEmpty();
     }
 
@@ -157,16 +142,12 @@ class AggregatorRulesTest {
         accepted(open(identity("c2"), "m"));
         assertThat(aggregator.sent())
                 .containsExactly(new ProjectCommand.Published(
-                        ROUND,
-                        blob("m"),
-                        Optional.empty(),
-                        Stream.of(
+                        ROUND, blob("m"), Optional.empty(), Stream.of(
                                         member(Role.COORDINATOR, "c3"),
                                         member(Role.AGGREGATOR, "a1"),
                                         member(Role.AGGREGATOR, "a2"))
                                 .sorted()
-                                .toList(),
-                        List.of()));
+                                .toList(), List.of(), List.of()));
     }
 
     @Test
@@ -221,7 +202,7 @@ class AggregatorRulesTest {
         sealAndOpen(Map.of("r1", "m", "r2", "m"));
         assertThat(aggregator.sent())
                 .containsExactly(new ProjectCommand.Published(
-                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), coordinators("c1", "c2")));
+                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), coordinators("c1", "c2"), List.of()));
     }
 
     @Test
@@ -232,7 +213,7 @@ class AggregatorRulesTest {
         sealAndOpen(Map.of("r1", "m", "r2", "m", "r3", "m", "r4", "m"));
         assertThat(aggregator.sent())
                 .containsExactly(new ProjectCommand.Published(
-                        ROUND, blob("m"), Optional.of(identity("a1")), List.of(), coordinators("c1", "c2", "c3")));
+                        ROUND, blob("m"), Optional.of(identity("a1")), List.of(), coordinators("c1", "c2", "c3"), List.of()));
     }
 
     /** Attack: one seat disputes, because its owner has most of the reserves, or hopes that they are silent. */
@@ -245,7 +226,7 @@ class AggregatorRulesTest {
         accepted(open(identity("r1"), "m"));
         assertThat(aggregator.sent())
                 .containsExactly(new ProjectCommand.Published(
-                        ROUND, blob("m"), Optional.of(identity("a2")), coordinators("r2"), coordinators("c1")));
+                        ROUND, blob("m"), Optional.of(identity("a2")), coordinators("r2"), coordinators("c1"), List.of()));
     }
 
     @Test
@@ -271,11 +252,7 @@ class AggregatorRulesTest {
         sealAndOpen(Map.of("r1", "rubbish", "r2", "m"));
         assertThat(aggregator.sent())
                 .containsExactly(new ProjectCommand.Published(
-                        ROUND,
-                        blob("m"),
-                        Optional.of(identity("a2")),
-                        List.of(),
-                        coordinators("c1", "c2", "c3", "r1")));
+                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), coordinators("c1", "c2", "c3", "r1"), List.of()));
     }
 
     @Test
@@ -284,7 +261,7 @@ class AggregatorRulesTest {
         sealAndOpen(Map.of("c1", "rubbish", "c2", "rubbish", "c3", "m", "a1", "m", "a2", "m"));
         assertThat(aggregator.sent())
                 .containsExactly(new ProjectCommand.Published(
-                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), coordinators("c1", "c2")));
+                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), coordinators("c1", "c2"), List.of()));
     }
 
     /** Attack: two seats open two false models, so that none has a majority and the attempt is void for nothing. */
@@ -295,7 +272,7 @@ class AggregatorRulesTest {
         sealAndOpen(Map.of("r1", "m", "r2", "m"));
         assertThat(aggregator.sent())
                 .containsExactly(new ProjectCommand.Published(
-                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), coordinators("c1", "c2")));
+                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), coordinators("c1", "c2"), List.of()));
     }
 
     /** Attack: a party with half of the stake keeps honest coordinators from answering, and has most of what is left. */
@@ -317,7 +294,7 @@ class AggregatorRulesTest {
         sealAndOpen(Map.of("c1", "m", "c2", "m", "c3", "m", "a1", "m", "a2", "m"));
         assertThat(aggregator.sent())
                 .containsExactly(new ProjectCommand.Published(
-                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), List.of()));
+                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), List.of(), List.of()));
     }
 
     @Test
@@ -337,7 +314,7 @@ class AggregatorRulesTest {
         sealAndOpen(Map.of("c1", "rubbish", "c2", "rubbish", "c3", "m", "a1", "m", "a2", "m"));
         assertThat(aggregator.sent())
                 .containsExactly(new ProjectCommand.Published(
-                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), coordinators("c1", "c2")));
+                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), coordinators("c1", "c2"), List.of()));
     }
 
     /** Attack: an aggregator waits for a dispute, copies what was opened, and is paid. */

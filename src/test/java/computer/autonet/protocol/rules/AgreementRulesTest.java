@@ -1,5 +1,6 @@
 package computer.autonet.protocol.rules;
 
+import computer.autonet.protocol.storage.Zones;
 import static computer.autonet.protocol.rules.Bench.ALICE;
 import static computer.autonet.protocol.rules.Bench.accepted;
 import static computer.autonet.protocol.rules.Bench.account;
@@ -75,15 +76,13 @@ class AgreementRulesTest {
                     .toList();
             return new Kept(
                     new Manifest(
-                            BlobId.of(content),
-                            layout,
-                            trees.stream().map(ShardTree::root).toList()),
+                            BlobId.of(content), layout.size(), layout, trees.stream().map(ShardTree::root).toList(), List.of(), Zones.ANY),
                     trees,
                     stripes);
         }
 
         KeptBlob terms() {
-            return new KeptBlob(manifest.root(), manifest.layout().chunks());
+            return new KeptBlob(manifest.root(), manifest.layout().chunks(), List.of());
         }
 
         ShardSample sample(int shard, long chunk) {
@@ -196,7 +195,7 @@ class AgreementRulesTest {
         Amount price = AgreementTerms.price(asked, 7_000, 3_600_000);
         for (int less = 0; less <= 1; less++) {
             var terms = new AgreementTerms(
-                    List.of(new KeptBlob(Hash.digest("a"), 7_000)),
+                    List.of(new KeptBlob(Hash.digest("a"), 7_000, List.of())),
                     3,
                     price.minus(new Amount(BigInteger.valueOf(less))),
                     BOND,
@@ -456,7 +455,7 @@ class AgreementRulesTest {
     @Test
     void aPlaceIsWorthWhatItPaysForAGibibyteAndADay() {
         var terms = new AgreementTerms(
-                List.of(new KeptBlob(Hash.digest("a"), 7_000), new KeptBlob(Hash.digest("b"), 3_000)),
+                List.of(new KeptBlob(Hash.digest("a"), 7_000, List.of()), new KeptBlob(Hash.digest("b"), 3_000, List.of())),
                 3,
                 Amount.ofTokens(1),
                 BOND,
@@ -473,7 +472,7 @@ class AgreementRulesTest {
     @Test
     void agree05WhoHasDeletedATenthIsFoundAsOftenAsTheRuleSays() {
         var terms = new AgreementTerms(
-                List.of(new KeptBlob(Hash.digest("a"), 7_000), new KeptBlob(Hash.digest("b"), 3_000)),
+                List.of(new KeptBlob(Hash.digest("a"), 7_000, List.of()), new KeptBlob(Hash.digest("b"), 3_000, List.of())),
                 3,
                 PRICE,
                 BOND,

@@ -62,7 +62,7 @@ class CreationPriceTest {
     @Test
     void acc25ThePriceGoesToTheValidatorsAfterTheCreation() {
         accepted(alice.ask(ALICE, funded(1_997)));
-        assertThat(alice.sent()).hasSize(2).endsWith(new AccountCommand.Credit(COLLECTOR, Amount.ofTokens(3)));
+        assertThat(alice.sent()).hasSize(2).endsWith(new AccountCommand.Credit(COLLECTOR, Amount.ofTokens(3), Asset.ATN, Optional.empty()));
         assertThat(alice.state.balance()).isEqualTo(Amount.ZERO);
     }
 
@@ -89,12 +89,12 @@ class CreationPriceTest {
         var mandate =
                 new Mandate(BOB, List.of(Right.CREATE), Optional.empty(), Amount.ofTokens(7), 0, 9_000, 0, Asset.ATN);
         accepted(alice.ask(ALICE, new AccountCommand.GrantMandate(mandate, 0)));
-        accepted(alice.ask(BOB, new AccountCommand.CreateUnder(1, PROJECT)));
+        accepted(alice.ask(BOB, new AccountCommand.CreateUnder(1, PROJECT, Amount.ZERO, Asset.ATN)));
         refused(
                 alice.ask(BOB, new AccountCommand.CreateUnder(1, PROJECT, Amount.ofTokens(2), Asset.ATN)),
                 Code.BEYOND_MANDATE);
         accepted(alice.ask(BOB, new AccountCommand.CreateUnder(1, PROJECT, Amount.ofTokens(1), Asset.ATN)));
-        refused(alice.ask(BOB, new AccountCommand.CreateUnder(1, PROJECT)), Code.BEYOND_MANDATE);
+        refused(alice.ask(BOB, new AccountCommand.CreateUnder(1, PROJECT, Amount.ZERO, Asset.ATN)), Code.BEYOND_MANDATE);
     }
 
     @Test

@@ -135,7 +135,7 @@ class KernelTest {
     /** A host that stamps what it hosts as it likes moves no other process by more than the law's skew. */
     @Test
     void proc25AnEffectIsNotStampedBeforeItsCauseAndACauseFromTheFutureWaits() {
-        var credit = new Payload.Ask(new AccountCommand.Credit(ALICE.address(), Amount.ofTokens(1)));
+        var credit = new Payload.Ask(new AccountCommand.Credit(ALICE.address(), Amount.ofTokens(1), Asset.ATN, Optional.empty()));
         var soon = new Input.FromProcess(account(BOB), 0, 0, 9_000, Hash.digest("e"), 1, credit);
         var record = (Outcome.Record) offer(soon, 5_000);
         assertThat(record.draft().timestampMillis()).isEqualTo(9_000);
@@ -163,7 +163,7 @@ class KernelTest {
 
     @Test
     void proc07MessagesOfOneSourceAreAcceptedInOrderAndOnce() {
-        var credit = new Payload.Ask(new AccountCommand.Credit(ALICE.address(), Amount.ofTokens(1)));
+        var credit = new Payload.Ask(new AccountCommand.Credit(ALICE.address(), Amount.ofTokens(1), Asset.ATN, Optional.empty()));
         assertThat(from(account(BOB), 2, credit)).isEqualTo(new Outcome.OutOfOrder(1));
         assertThat(from(account(BOB), 1, credit)).isInstanceOf(Outcome.Record.class);
         assertThat(from(account(BOB), 1, credit)).isEqualTo(new Outcome.Redelivered(1));
@@ -184,7 +184,7 @@ class KernelTest {
     void proc11CommandsOfAnotherKindAreRefusedAndBounce() {
         refused(offer(signed(1, 1, 60_000, new ProjectCommand.Resume()), 1), Code.UNKNOWN_ACTION);
         refused(
-                offer(signed(1, 1, 60_000, new AccountCommand.Credit(ALICE.address(), Amount.ZERO)), 1),
+                offer(signed(1, 1, 60_000, new AccountCommand.Credit(ALICE.address(), Amount.ZERO, Asset.ATN, Optional.empty())), 1),
                 Code.NOT_A_SIGNED_ACT);
         var wrong = (Outcome.Record) from(account(BOB), 1, new Payload.Ask(new ProjectCommand.Resume()));
         assertThat(wrong.draft().bounced().orElseThrow().code()).isEqualTo(Code.UNKNOWN_ACTION);
@@ -194,7 +194,7 @@ class KernelTest {
 
     @Test
     void proc12WhatIsNotAcceptedGoesBackAndABounceOfNothingMeansNothing() {
-        var credit = new AccountCommand.Credit(BOB.address(), Amount.ofTokens(1));
+        var credit = new AccountCommand.Credit(BOB.address(), Amount.ofTokens(1), Asset.ATN, Optional.empty());
         var bounced = (Outcome.Record) from(account(BOB), 1, new Payload.Ask(credit));
         assertThat(bounced.draft().outbox().get(0).payload()).isInstanceOf(Payload.Bounce.class);
         var nothing = (Outcome.Record) from(process(Kind.PROJECT, "p"), 1, new Payload.Bounce(credit, Bench.NO));
@@ -204,7 +204,7 @@ class KernelTest {
 
     @Test
     void proc12AcceptanceGoesBackWhereItIsAwaitedAndNobodyAnswersIt() {
-        var credit = new AccountCommand.Credit(ALICE.address(), Amount.ofTokens(1));
+        var credit = new AccountCommand.Credit(ALICE.address(), Amount.ofTokens(1), Asset.ATN, Optional.empty());
         var told = (Outcome.Record) from(account(BOB), 1, new Payload.Ask(credit, true));
         assertThat(told.draft().outbox())
                 .containsExactly(new Parcel(
@@ -215,7 +215,7 @@ class KernelTest {
         var quiet = (Outcome.Record) from(account(BOB), 2, new Payload.Ask(credit));
         assertThat(quiet.draft().outbox()).isEmpty();
         var refused = (Outcome.Record)
-                from(account(BOB), 3, new Payload.Ask(new AccountCommand.Credit(BOB.address(), Amount.ZERO), true));
+                from(account(BOB), 3, new Payload.Ask(new AccountCommand.Credit(BOB.address(), Amount.ZERO, Asset.ATN, Optional.empty()), true));
         assertThat(refused.draft().outbox())
                 .singleElement()
                 .satisfies(parcel -> assertThat(parcel.payload()).isInstanceOf(Payload.Bounce.class));
@@ -250,7 +250,7 @@ class KernelTest {
     /** No act between processes is unconstitutional by version 1 of the guard; a stricter one returns it to its sender. */
     @Test
     void const04TheConstitutionJudgesWhatProcessesSendToo() {
-        var credit = new AccountCommand.Credit(ALICE.address(), Amount.ofTokens(1));
+        var credit = new AccountCommand.Credit(ALICE.address(), Amount.ofTokens(1), Asset.ATN, Optional.empty());
         var input = new Input.FromProcess(account(BOB), 0, 0, 0, Hash.digest("e"), 1, new Payload.Ask(credit));
         List<Command> judged = new ArrayList<>();
         var no = new Refusal(Code.UNCONSTITUTIONAL, "no (P4 minimize suffering)", "stop");

@@ -57,11 +57,7 @@ class OwnerDataProjectRulesTest extends ProjectFixture {
 
     private static OwnerData data(List<BlobId> shards, List<Identity> members) {
         return new OwnerData(
-                shards,
-                blob("validation"),
-                members.isEmpty() ? Optional.empty() : Optional.of(new NamedMembers(members, blob("keys"))),
-                false,
-                false);
+                shards, blob("validation"), members.isEmpty() ? Optional.empty() : Optional.of(new NamedMembers(members, blob("keys"), false)), false, false, Optional.empty(), Optional.empty());
     }
 
     private static ProjectTerms terms(OwnerData data) {
@@ -104,7 +100,7 @@ class OwnerDataProjectRulesTest extends ProjectFixture {
     private void voidTask(List<Identity> revealed) {
         accepted(project.ask(
                 ((Stage.Running) stage()).task(),
-                new ProjectCommand.Voided(reference(), VoidReason.NO_DATA, revealed, List.of(), List.of())));
+                new ProjectCommand.Voided(reference(), VoidReason.NO_DATA, revealed, List.of(), List.of(), Optional.empty())));
     }
 
     /** Only {@link #SOLVER} is accepted, and its update is not averaged. */
@@ -112,24 +108,11 @@ class OwnerDataProjectRulesTest extends ProjectFixture {
         ProcessId task = ((Stage.Running) stage()).task();
         List<Seat> seats = seat(task, SOLVERS);
         var result = new TaskResult(
-                List.of(),
-                result(seats, Optional.empty()).accepted(),
-                List.of(SOLVER),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Tables.empty(),
-                Tables.empty(),
-                Tables.empty(),
-                List.of(),
-                seats,
-                Optional.empty(),
-                Optional.of(RoundReport.of("rmse", 2.5, 1, diverged)));
+                List.of(), result(seats, Optional.empty()).accepted(), List.of(SOLVER), List.of(), List.of(), List.of(), List.of(), Tables.empty(), Tables.empty(), Tables.empty(), List.of(), seats, Optional.empty(), Optional.of(RoundReport.of("rmse", 2.5, 1, diverged)), Optional.empty(), List.of());
         accepted(project.ask(task, new ProjectCommand.Decided(reference(), result)));
         accepted(project.ask(
                 aggregation,
-                new ProjectCommand.Published(reference(), blob("model"), Optional.empty(), List.of(), List.of())));
+                new ProjectCommand.Published(reference(), blob("model"), Optional.empty(), List.of(), List.of(), List.of())));
     }
 
     private List<Payment> payments() {

@@ -36,7 +36,7 @@ class ProjectClosingRulesTest extends ProjectFixture {
     private static final ProcessId COURT = process(Kind.COURT, "court");
     private static final ProcessId TRIAL = process(TrialRules.KIND, "trial");
     private static final ProjectCommand CLOSE = new ProjectCommand.Close();
-    private static final ProjectCommand BAN = new ProjectCommand.Ban(TRIAL);
+    private static final ProjectCommand BAN = new ProjectCommand.Ban(TRIAL, List.of());
     private static final ProjectCommand DESCRIBE = new ProjectCommand.Describe(CLOSE);
 
     @BeforeEach

@@ -137,7 +137,7 @@ abstract class ProjectFixture {
     }
 
     List<Seat> seat(ProcessId task, List<Identity> excluded) {
-        accepted(project.ask(task, new ProjectCommand.DrawCommittee(reference(), excluded)));
+        accepted(project.ask(task, new ProjectCommand.DrawCommittee(reference(), excluded, excluded)));
         project.beacon();
         var invitation = ((Stage.Running) stage()).invitation().orElseThrow();
         for (Identity c : invitation.candidates()) {
@@ -170,19 +170,7 @@ abstract class ProjectFixture {
         var incentives = Tables.with(Tables.<Identity, Long>empty(), SOLVER, incentive);
         var dividends = Tables.with(Tables.<Identity, Long>empty(), COORDINATORS.get(0), 1L << 32);
         return new TaskResult(
-                List.of(PROPOSER),
-                List.of(new Update(SOLVER, blob("c"), blob("p"), Hash.digest("s"))),
-                List.of(),
-                List.of(),
-                List.of(new MemberKey(Role.COORDINATOR, COORDINATORS.get(1))),
-                MemberKey.all(Role.SOLVER, appellant.stream().toList()),
-                List.of(),
-                incentives,
-                copied,
-                dividends,
-                List.of(),
-                certifiers,
-                appellant);
+                List.of(PROPOSER), List.of(new Update(SOLVER, blob("c"), blob("p"), Hash.digest("s"))), List.of(), List.of(), List.of(new MemberKey(Role.COORDINATOR, COORDINATORS.get(1))), MemberKey.all(Role.SOLVER, appellant.stream().toList()), List.of(), incentives, copied, dividends, List.of(), certifiers, appellant, Optional.empty(), Optional.empty(), List.of());
     }
 
     void publish() {
@@ -190,52 +178,24 @@ abstract class ProjectFixture {
         accepted(project.ask(
                 aggregation,
                 new ProjectCommand.Published(
-                        reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of())));
+                        reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of(), List.of())));
     }
 
     ProjectCommand.Voided voided(VoidReason reason) {
         List<MemberKey> silent =
                 reason == VoidReason.NO_TRUTH ? MemberKey.all(Role.PROPOSER, List.of(PROPOSER)) : List.of();
-        return new ProjectCommand.Voided(reference(), reason, List.of(SOLVER), silent, List.of());
+        return new ProjectCommand.Voided(reference(), reason, List.of(SOLVER), silent, List.of(), Optional.empty());
     }
 
     static ProjectTerms judged(int solvers, int truths, int samples, long sealMillis) {
         return new ProjectTerms(
-                "p",
-                new Recipe("mlp", 8, 8, 10, 1, 1_000, 32, 1_000, 10),
-                blob("initial"),
-                1,
-                Amount.ofTokens(1),
-                solvers,
-                3,
-                truths,
-                List.of(),
-                1,
-                new PhaseTimes(1_000, 1_000, 1_000, sealMillis, 1_000, 1_000),
-                false,
-                samples,
-                ProjectTerms.USUAL_SHARE,
-                0);
+                "p", new Recipe("mlp", 8, 8, 10, 1, 1_000, 32, 1_000, 10), blob("initial"), 1, Amount.ofTokens(1), solvers, 3, truths, List.of(), 1, new PhaseTimes(1_000, 1_000, 1_000, sealMillis, 1_000, 1_000), false, samples, ProjectTerms.USUAL_SHARE, 0, Optional.empty(), Optional.empty());
     }
 
     static ProjectTerms paying(boolean privateData, long workPay, long privateWeight) {
         ProjectTerms usual = Bench.terms();
         return new ProjectTerms(
-                usual.name(),
-                usual.recipe(),
-                usual.initialModel(),
-                usual.rounds(),
-                usual.reward(),
-                usual.solvers(),
-                usual.coordinators(),
-                usual.truths(),
-                usual.proposers(),
-                usual.attempts(),
-                usual.phases(),
-                privateData,
-                0,
-                workPay,
-                privateWeight);
+                usual.name(), usual.recipe(), usual.initialModel(), usual.rounds(), usual.reward(), usual.solvers(), usual.coordinators(), usual.truths(), usual.proposers(), usual.attempts(), usual.phases(), privateData, 0, workPay, privateWeight, Optional.empty(), Optional.empty());
     }
 
     /** A project that three proposers judge, with all of them. */

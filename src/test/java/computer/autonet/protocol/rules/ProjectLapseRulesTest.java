@@ -50,7 +50,7 @@ class ProjectLapseRulesTest extends ProjectFixture {
             }
             case TASK -> run();
             case COMMITTEE_OF_THE_TASK ->
-                accepted(project.ask(run(), new ProjectCommand.DrawCommittee(reference(), List.of())));
+                accepted(project.ask(run(), new ProjectCommand.DrawCommittee(reference(), List.of(), List.of())));
             case AGGREGATOR -> average();
         }
         project.deadline();

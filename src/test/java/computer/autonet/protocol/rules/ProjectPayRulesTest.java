@@ -63,19 +63,7 @@ class ProjectPayRulesTest extends ProjectFixture {
         ProcessId task = run();
         TaskResult usual = result(seat(task, List.of(SOLVER, PROPOSER)), Optional.empty(), 0, Tables.empty());
         var leftOut = new TaskResult(
-                usual.truths(),
-                usual.accepted(),
-                List.of(SOLVER),
-                usual.rejected(),
-                usual.silent(),
-                usual.wrong(),
-                usual.poorCoordinators(),
-                usual.incentives(),
-                usual.copied(),
-                usual.dividends(),
-                usual.bonds(),
-                usual.certifiers(),
-                usual.appellant());
+                usual.truths(), usual.accepted(), List.of(SOLVER), usual.rejected(), usual.silent(), usual.wrong(), usual.poorCoordinators(), usual.incentives(), usual.copied(), usual.dividends(), usual.bonds(), usual.certifiers(), usual.appellant(), Optional.empty(), Optional.empty(), List.of());
         accepted(project.ask(task, new ProjectCommand.Decided(reference(), leftOut)));
         assertThat(project.sent(AggregatorCommand.Aggregate.class)
                         .get(0)
@@ -85,7 +73,7 @@ class ProjectPayRulesTest extends ProjectFixture {
         accepted(project.ask(
                 aggregation,
                 new ProjectCommand.Published(
-                        reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of())));
+                        reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of(), List.of())));
         assertThat(now().roster().get(new MemberKey(Role.SOLVER, SOLVER)).earned())
                 .isEqualTo(Amount.ofTokens(45));
         assertThat(now().summaries().get(0).unaveraged()).containsExactly(SOLVER);
@@ -97,12 +85,12 @@ class ProjectPayRulesTest extends ProjectFixture {
         gather();
         average();
         var published =
-                new ProjectCommand.Published(reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of());
+                new ProjectCommand.Published(reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of(), List.of());
         refused(
                 project.ask(
                         aggregation,
                         new ProjectCommand.Published(
-                                Hash.digest("old"), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of())),
+                                Hash.digest("old"), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of(), List.of())),
                 Code.WRONG_PHASE);
         accepted(project.ask(aggregation, published));
         Map<Boolean, List<AccountCommand.Pay>> paid = project.sent(AccountCommand.Pay.class).stream()
@@ -131,7 +119,7 @@ class ProjectPayRulesTest extends ProjectFixture {
         accepted(project.ask(
                 aggregation,
                 new ProjectCommand.Published(
-                        reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of())));
+                        reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of(), List.of())));
         return project.sent(AccountCommand.Pay.class).stream()
                 .filter(pay -> pay.lock() == REWARD_LOCKED.lock())
                 .flatMap(pay -> pay.payments().stream())
@@ -159,7 +147,7 @@ class ProjectPayRulesTest extends ProjectFixture {
         accepted(project.ask(
                 aggregation,
                 new ProjectCommand.Published(
-                        reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of())));
+                        reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of(), List.of())));
         assertThat(project.sent(AccountCommand.Pay.class).stream()
                         .flatMap(pay -> pay.payments().stream())
                         .map(p -> p.amount().toString()))
@@ -191,7 +179,7 @@ class ProjectPayRulesTest extends ProjectFixture {
 
     private static AgreementTerms keeping(int periods) {
         return new AgreementTerms(
-                List.of(new KeptBlob(Hash.digest("model"), 1)),
+                List.of(new KeptBlob(Hash.digest("model"), 1, List.of())),
                 3,
                 Amount.ofTokens(2),
                 Amount.ofTokens(1),

@@ -34,7 +34,7 @@ class SamplingBondTest {
                 3,
                 PhaseTimes.each(60_000),
                 samples,
-                new OwnerData(List.of(BLOB), BLOB, Optional.empty(), false, false));
+                new OwnerData(List.of(BLOB), BLOB, Optional.empty(), false, false, Optional.empty(), Optional.empty()));
     }
 
     @ParameterizedTest

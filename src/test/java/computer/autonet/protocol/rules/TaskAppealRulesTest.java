@@ -44,7 +44,7 @@ class TaskAppealRulesTest extends TaskFixture {
         assertThat(wanted.excluded()).containsAll(COMMITTEE);
         assertThat(wanted.silent()).isEmpty();
         var seats = PANEL.stream().map(c -> new Seat(c, Tables.empty())).toList();
-        accepted(task.ask(PROJECT, new TaskCommand.Committee(seats, Tables.empty())));
+        accepted(task.ask(PROJECT, new TaskCommand.Committee(seats, Tables.empty(), Optional.empty())));
         sharing.forEach(solver -> accepted(task.ask(solver, share())));
         if (sharing.size() < SOLVERS.size()) {
             task.deadline();
@@ -95,11 +95,7 @@ class TaskAppealRulesTest extends TaskFixture {
         untilPleading();
         appeal(List.of(SOLVERS.get(1)));
         TaskResult result = judgedAgain(new Vote(
-                Tables.with(Tables.empty(), SOLVERS.get(1), 10_000L),
-                List.of(),
-                List.of(),
-                List.of(),
-                Hash.digest("evidence")));
+                List.of(), List.of(), Tables.with(Tables.empty(), SOLVERS.get(1), 10_000L), List.of(), List.of(), List.of(), List.of(), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty()));
         assertThat(result.wrong()).containsExactly(new MemberKey(Role.SOLVER, SOLVERS.get(0)));
     }
 
@@ -117,7 +113,7 @@ class TaskAppealRulesTest extends TaskFixture {
     /** A project takes samples where whole trainings last too long: the second committee has no more time than the first. */
     @Test
     void task18Task19AnotherCommitteeRepeatsTheSegmentsThatTheFirstOneDid() {
-        var withRun = new TaskCommand.ShareData(new DataShare(blob("data"), blob("keys"), Optional.of(blob("run"))));
+        var withRun = new TaskCommand.ShareData(new DataShare(blob("data"), blob("keys"), Optional.of(blob("run")), Optional.empty(), Optional.empty()));
         untilSharing(2, Optional.of(Hash.digest("beacon")));
         Sample first = ((TaskState.Sharing) task.state)
                 .seating()

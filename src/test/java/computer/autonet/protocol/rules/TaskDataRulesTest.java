@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class TaskDataRulesTest extends TaskFixture {
     @Test
     void task18WhoseTrainingIsSampledSharesItsRunAndNobodyElseDoes() {
-        var withRun = new TaskCommand.ShareData(new DataShare(blob("data"), blob("keys"), Optional.of(blob("run"))));
+        var withRun = new TaskCommand.ShareData(new DataShare(blob("data"), blob("keys"), Optional.of(blob("run")), Optional.empty(), Optional.empty()));
         untilSharing(2, Optional.of(Hash.digest("beacon")));
         var evidence = ((TaskState.Sharing) task.state).seating().evidence();
         Sample first = evidence.sample(SOLVERS.get(0)).orElseThrow();
@@ -48,7 +48,7 @@ class TaskDataRulesTest extends TaskFixture {
         refused(
                 task.ask(
                         SOLVERS.get(0),
-                        new TaskCommand.ShareData(new DataShare(blob("data"), blob("keys"), Optional.of(blob("run"))))),
+                        new TaskCommand.ShareData(new DataShare(blob("data"), blob("keys"), Optional.of(blob("run")), Optional.empty(), Optional.empty()))),
                 Code.INVALID_ARGUMENT);
     }
 
@@ -62,11 +62,7 @@ class TaskDataRulesTest extends TaskFixture {
         task.deadline();
         assertThat(task.state).isInstanceOf(TaskState.Sealing.class);
         allVote(new Vote(
-                Tables.with(Tables.empty(), SOLVERS.get(1), 10_000L),
-                List.of(),
-                List.of(),
-                List.of(),
-                Hash.digest("e")));
+                List.of(), List.of(), Tables.with(Tables.empty(), SOLVERS.get(1), 10_000L), List.of(), List.of(), List.of(), List.of(), Tables.empty(), Hash.digest("e"), Optional.empty(), Tables.empty()));
         var result = task.sent(ProjectCommand.Decided.class).get(0).result();
         assertThat(result.silent()).containsExactly(new MemberKey(Role.SOLVER, SOLVERS.get(0)));
         assertThat(result.accepted().stream().map(u -> u.solver())).containsExactly(SOLVERS.get(1));
@@ -74,15 +70,7 @@ class TaskDataRulesTest extends TaskFixture {
 
     private static Vote copied(Vote vote, Identity solver, long part) {
         return new Vote(
-                List.of(),
-                List.of(),
-                vote.scores(),
-                List.of(),
-                vote.rejected(),
-                List.of(),
-                List.of(),
-                Tables.with(Tables.empty(), solver, part),
-                vote.evidence());
+                List.of(), List.of(), vote.scores(), List.of(), vote.rejected(), List.of(), List.of(), Tables.with(Tables.empty(), solver, part), vote.evidence(), Optional.empty(), Tables.empty());
     }
 
     @Test
@@ -105,7 +93,7 @@ class TaskDataRulesTest extends TaskFixture {
         COMMITTEE.forEach(c -> seal(c, sealed));
         Identity seat = COMMITTEE.get(0);
         var rejecting =
-                new Vote(Tables.with(Tables.empty(), SOLVERS.get(0), 0L), List.of(second), List.of(), List.of(), SALT);
+                new Vote(List.of(), List.of(), Tables.with(Tables.empty(), SOLVERS.get(0), 0L), List.of(), List.of(second), List.of(), List.of(), Tables.empty(), SALT, Optional.empty(), Tables.empty());
         for (Vote unfit : List.of(
                 copied(sealed, second, 0), copied(sealed, second, Law.WHOLE + 1), copied(rejecting, second, 1))) {
             refused(task.ask(seat, new TaskCommand.OpenVote(unfit, SALT)), Code.INVALID_ARGUMENT);
@@ -167,7 +155,7 @@ class TaskDataRulesTest extends TaskFixture {
     void task16WhereAllForgeTheAttemptIsVoidAndAllAreNamed() {
         untilSharing();
         SOLVERS.forEach(solver -> accepted(task.ask(solver, share())));
-        allVote(new Vote(Tables.empty(), List.of(), List.of(), SOLVERS, Hash.digest("e")));
+        allVote(new Vote(List.of(), List.of(), Tables.empty(), List.of(), List.of(), List.of(), SOLVERS, Tables.empty(), Hash.digest("e"), Optional.empty(), Tables.empty()));
         SOLVERS.forEach(solver -> accepted(task.ask(solver, new TaskCommand.Plead(false))));
         assertThat(voided().reason()).isEqualTo(VoidReason.NO_SOLUTION);
         assertThat(voided().wrong()).isEqualTo(MemberKey.all(Role.SOLVER, SOLVERS));

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.rules;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Hash;
@@ -32,7 +33,7 @@ class TaskUnreadableRulesTest extends TaskFixture {
     void task13UpdatesThatNobodyCanReadCountAsSilence() {
         untilSeating();
         seat();
-        allVote(new Vote(Tables.empty(), List.of(), SOLVERS, List.of(), Hash.digest("evidence")));
+        allVote(new Vote(List.of(), List.of(), Tables.empty(), List.of(), List.of(), SOLVERS, List.of(), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty()));
         assertThat(voided().reason()).isEqualTo(VoidReason.NO_SOLUTION);
         assertThat(voided().silent()).isEqualTo(MemberKey.all(Role.SOLVER, SOLVERS));
     }
@@ -66,7 +67,7 @@ class TaskUnreadableRulesTest extends TaskFixture {
     private static Vote unreadable(List<Identity> all, List<Identity> solvers, String evidence) {
         var scores = new TreeMap<Identity, Long>();
         all.stream().filter(solver -> !solvers.contains(solver)).forEach(solver -> scores.put(solver, 10_000L));
-        return new Vote(scores, List.of(), solvers, List.of(), Hash.digest(evidence));
+        return new Vote(List.of(), List.of(), scores, List.of(), List.of(), solvers, List.of(), Tables.empty(), Hash.digest(evidence), Optional.empty(), Tables.empty());
     }
 
     /** Each seat can read other updates; most cannot read the first solver's. */
@@ -87,11 +88,7 @@ class TaskUnreadableRulesTest extends TaskFixture {
         assertThat(draw.excluded()).containsAll(SOLVERS);
         seat();
         allVote(new Vote(
-                Tables.with(Tables.empty(), SOLVERS.get(1), 10_000L),
-                List.of(),
-                List.of(),
-                List.of(),
-                Hash.digest("evidence")));
+                List.of(), List.of(), Tables.with(Tables.empty(), SOLVERS.get(1), 10_000L), List.of(), List.of(), List.of(), List.of(), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty()));
         var result = task.sent(ProjectCommand.Decided.class).get(0).result();
         assertThat(result.silent()).containsExactly(new MemberKey(Role.SOLVER, SOLVERS.get(0)));
         assertThat(result.accepted().stream().map(u -> u.solver())).containsExactly(SOLVERS.get(1));

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.rules;
 
+import java.util.Optional;
 import static computer.autonet.protocol.rules.Bench.BOB;
 import static computer.autonet.protocol.rules.Bench.accepted;
 import static computer.autonet.protocol.rules.Bench.process;
@@ -29,15 +30,7 @@ class TaskVoteRulesTest extends TaskFixture {
     private static Vote about(List<Identity> unreadable, List<Identity> odd) {
         Vote usual = vote(10_000, 10_000);
         return new Vote(
-                unreadable,
-                odd,
-                usual.scores(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Tables.empty(),
-                usual.evidence());
+                unreadable, odd, usual.scores(), List.of(), List.of(), List.of(), List.of(), Tables.empty(), usual.evidence(), Optional.empty(), Tables.empty());
     }
 
     private void untilVotes() {
@@ -104,9 +97,9 @@ class TaskVoteRulesTest extends TaskFixture {
         untilSeating();
         var one = List.of(new Seat(COMMITTEE.get(0), Tables.empty()));
         refused(
-                task.ask(process(Kind.PROJECT, "other"), new TaskCommand.Committee(one, Tables.empty())),
+                task.ask(process(Kind.PROJECT, "other"), new TaskCommand.Committee(one, Tables.empty(), Optional.empty())),
                 Code.NOT_AUTHORISED);
-        accepted(task.ask(PROJECT, new TaskCommand.Committee(one, Tables.empty())));
+        accepted(task.ask(PROJECT, new TaskCommand.Committee(one, Tables.empty(), Optional.empty())));
         assertThat(voided().reason()).isEqualTo(VoidReason.NO_COMMITTEE);
     }
 
@@ -126,7 +119,7 @@ class TaskVoteRulesTest extends TaskFixture {
                 task.ask(
                         c,
                         new TaskCommand.OpenVote(
-                                new Vote(Tables.empty(), List.of(), List.of(), List.of(), Hash.digest("e")), SALT)),
+                                new Vote(List.of(), List.of(), Tables.empty(), List.of(), List.of(), List.of(), List.of(), Tables.empty(), Hash.digest("e"), Optional.empty(), Tables.empty()), SALT)),
                 Code.INVALID_ARGUMENT);
         refused(task.ask(c, new TaskCommand.OpenVote(vote(10_001, 0), SALT)), Code.COMMITMENT_MISMATCH);
         accepted(task.ask(c, new TaskCommand.OpenVote(vote(10_000, 0), SALT)));
@@ -154,7 +147,7 @@ class TaskVoteRulesTest extends TaskFixture {
         untilSeating();
         seat();
         var scores = Tables.with(Tables.<Identity, Long>empty(), SOLVERS.get(0), 500_000L);
-        allVote(new Vote(scores, List.of(SOLVERS.get(1)), List.of(), List.of(), Hash.digest("evidence")));
+        allVote(new Vote(List.of(), List.of(), scores, List.of(), List.of(SOLVERS.get(1)), List.of(), List.of(), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty()));
         var result = task.sent(ProjectCommand.Decided.class).get(0).result();
         assertThat(result.accepted().stream().map(u -> u.solver())).containsExactly(SOLVERS.get(0));
         assertThat(result.rejected()).containsExactly(SOLVERS.get(1));
@@ -179,15 +172,7 @@ class TaskVoteRulesTest extends TaskFixture {
 
     private static Vote leavingOut(Vote vote, List<Identity> solvers) {
         return new Vote(
-                List.of(),
-                List.of(),
-                vote.scores(),
-                solvers,
-                vote.rejected(),
-                List.of(),
-                List.of(),
-                Tables.empty(),
-                vote.evidence());
+                List.of(), List.of(), vote.scores(), solvers, vote.rejected(), List.of(), List.of(), Tables.empty(), vote.evidence(), Optional.empty(), Tables.empty());
     }
 
     @Test
@@ -206,7 +191,7 @@ class TaskVoteRulesTest extends TaskFixture {
         untilSeating();
         seat();
         var scores = Tables.with(Tables.<Identity, Long>empty(), SOLVERS.get(0), 0L);
-        var sealed = new Vote(scores, List.of(SOLVERS.get(1)), List.of(), List.of(), Hash.digest("evidence"));
+        var sealed = new Vote(List.of(), List.of(), scores, List.of(), List.of(SOLVERS.get(1)), List.of(), List.of(), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty());
         COMMITTEE.forEach(seat -> seal(seat, sealed));
         Map.of(
                         List.of(SOLVERS.get(1)), Code.INVALID_ARGUMENT,
@@ -221,7 +206,7 @@ class TaskVoteRulesTest extends TaskFixture {
         untilSeating();
         seat();
         var scores = Tables.with(Tables.<Identity, Long>empty(), SOLVERS.get(0), 0L);
-        var strict = new Vote(scores, List.of(SOLVERS.get(1)), List.of(), List.of(), Hash.digest("evidence"));
+        var strict = new Vote(List.of(), List.of(), scores, List.of(), List.of(SOLVERS.get(1)), List.of(), List.of(), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty());
         vote(1, strict, vote(0, 0));
         var result = task.sent(ProjectCommand.Decided.class).get(0).result();
         assertThat(result.accepted()).hasSize(2);

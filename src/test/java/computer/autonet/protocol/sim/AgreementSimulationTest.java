@@ -1,5 +1,6 @@
 package computer.autonet.protocol.sim;
 
+import computer.autonet.protocol.storage.Zones;
 import static computer.autonet.protocol.sim.ScriptedNetwork.FUNDS;
 import static computer.autonet.protocol.sim.ScriptedNetwork.PEOPLE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,9 +47,9 @@ class AgreementSimulationTest {
             .map(shard -> ShardTree.of(List.of(ShardTree.segment(shard))))
             .toList();
     private final Manifest manifest = new Manifest(
-            BlobId.of(CONTENT), LAYOUT, trees.stream().map(ShardTree::root).toList());
+            BlobId.of(CONTENT), LAYOUT.size(), LAYOUT, trees.stream().map(ShardTree::root).toList(), List.of(), Zones.ANY);
     private final AgreementTerms terms = new AgreementTerms(
-            List.of(new KeptBlob(manifest.root(), LAYOUT.chunks())),
+            List.of(new KeptBlob(manifest.root(), LAYOUT.chunks(), List.of())),
             PLACES,
             Amount.ofTokens(2),
             Amount.ofTokens(100),

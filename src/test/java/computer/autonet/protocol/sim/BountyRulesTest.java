@@ -85,11 +85,11 @@ class BountyRulesTest {
                         .remedy())
                 .contains("rules-version=5");
         assertThat(refusal(SimulatedBounty.terms(17, Optional.empty(), OFFER))).contains("17 rounds");
-        assertThat(refusal(terms(new BountyTerms(BOUNTY, 9, 0, "y", List.of()))))
+        assertThat(refusal(terms(new BountyTerms(BOUNTY, 9, 0, "y", List.of(), Optional.empty()))))
                 .contains("9 holders");
-        assertThat(refusal(terms(new BountyTerms(BOUNTY, 1, -1, "y", List.of()))))
+        assertThat(refusal(terms(new BountyTerms(BOUNTY, 1, -1, "y", List.of(), Optional.empty()))))
                 .contains("joining time");
-        assertThat(refusal(terms(new BountyTerms(BOUNTY, 1, 0, "y", List.of("x".repeat(81))))))
+        assertThat(refusal(terms(new BountyTerms(BOUNTY, 1, 0, "y", List.of("x".repeat(81)), Optional.empty()))))
                 .contains("columns");
         assertThat(refusal(ScriptedProject.terms(4, 2).with(terms(OFFER).safeguardsOrNone())))
                 .contains("private data");
@@ -97,7 +97,7 @@ class BountyRulesTest {
                         .with(new Safeguards(
                                 false, Aggregation.MEDIAN, Optional.empty(), List.of(), Optional.of(OFFER)))))
                 .contains("robust aggregation");
-        var smaller = new BountyTerms(Amount.ofTokens(999), 1, 0, "y", List.of());
+        var smaller = new BountyTerms(Amount.ofTokens(999), 1, 0, "y", List.of(), Optional.empty());
         assertThat(refusal(terms(OFFER).with(terms(smaller).safeguardsOrNone())))
                 .contains("a tenth");
     }
@@ -190,7 +190,7 @@ class BountyRulesTest {
                         new BountyFit(fit.removedMicros(), fit.weights(), plus(fit.shares(), 10), fit.redundant())));
         sim.lies.put(
                 sim.seats.get(2),
-                vote -> new Vote(vote.scores(), vote.rejected(), List.of(), List.of(), vote.evidence()));
+                vote -> new Vote(List.of(), List.of(), vote.scores(), List.of(), vote.rejected(), List.of(), List.of(), Tables.empty(), vote.evidence(), Optional.empty(), Tables.empty()));
         sim.start().until(() -> !sim.state().summaries().isEmpty());
 
         assertThat(sim.state().summaries().get(0).silent())

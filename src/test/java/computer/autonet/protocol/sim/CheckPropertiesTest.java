@@ -1,5 +1,6 @@
 package computer.autonet.protocol.sim;
 
+import java.util.Optional;
 import static computer.autonet.protocol.sim.ScriptedProject.CHECKED;
 import static computer.autonet.protocol.sim.ScriptedProject.REWARD;
 import static computer.autonet.protocol.sim.ScriptedProject.terms;
@@ -62,7 +63,7 @@ class CheckPropertiesTest {
     private static void assertInvariants(long seed, boolean headStart) {
         var random = new SplittableRandom(seed);
         int slots = random.nextInt(1, 5);
-        var scaling = new ScalingTerms(600_000, 0, true, true, ScriptedProject.QUORUM.filter(quorum -> seed % 4 != 0));
+        var scaling = new ScalingTerms(600_000, 0, true, true, ScriptedProject.QUORUM.filter(quorum -> seed % 4 != 0), Optional.empty(), 0, false);
         var project = project(
                         seed,
                         slots,

@@ -281,10 +281,10 @@ class CheckRulesTest {
         assertThat(terms(2, 3, CHECKED, 2, REWARD).unfit(LAW).orElseThrow().detail())
                 .contains("samples");
         for (ScalingTerms unfit : List.of(
-                new ScalingTerms(-1, 0, false, false, Optional.empty()),
-                new ScalingTerms(0, 1, false, false, Optional.empty()),
-                new ScalingTerms(0, 0, false, false, Optional.of(new Quorum(0, 0))),
-                new ScalingTerms(0, 0, false, false, Optional.of(new Quorum(1_000, Long.MAX_VALUE))))) {
+                new ScalingTerms(-1, 0, false, false, Optional.empty(), Optional.empty(), 0, false),
+                new ScalingTerms(0, 1, false, false, Optional.empty(), Optional.empty(), 0, false),
+                new ScalingTerms(0, 0, false, false, Optional.of(new Quorum(0, 0, 0)), Optional.empty(), 0, false),
+                new ScalingTerms(0, 0, false, false, Optional.of(new Quorum(1_000, Long.MAX_VALUE, 0)), Optional.empty(), 0, false))) {
             assertThat(terms(2, 3, unfit, 0, REWARD).unfit(LAW).map(Refusal::code))
                     .contains(Code.INVALID_ARGUMENT);
         }

@@ -57,7 +57,7 @@ final class CheckedWorkshop extends OwnerDataWorkshop {
                 .flatMap(List::stream)
                 .toList();
         scaling = Optional.of(
-                new ScalingTerms(OPTIMIZATION, true, Optional.of(new Quorum(2_000, SEGMENTS * SEGMENT_MILLIS))));
+                new ScalingTerms(OPTIMIZATION, true, Optional.of(new Quorum(2_000, SEGMENTS * SEGMENT_MILLIS, 0))));
     }
 
     /** Puts all workers on one fast machine and drops the quorum, as a local run does. */

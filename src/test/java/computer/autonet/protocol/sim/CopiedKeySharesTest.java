@@ -68,13 +68,7 @@ class CopiedKeySharesTest {
                     return super.vote(
                             task,
                             new TaskState.Evidence(
-                                    evidence.terms(),
-                                    evidence.commitments(),
-                                    evidence.truths(),
-                                    evidence.solutions(),
-                                    evidence.keys(),
-                                    Tables.with(evidence.data(), identity(FORGER), used),
-                                    evidence.beacon()));
+                                    evidence.terms(), evidence.commitments(), evidence.truths(), evidence.solutions(), evidence.keys(), Tables.with(evidence.data(), identity(FORGER), used), evidence.beacon(), List.of(), List.of()));
                 }
             };
         }

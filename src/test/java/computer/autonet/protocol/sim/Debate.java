@@ -1,5 +1,6 @@
 package computer.autonet.protocol.sim;
 
+import computer.autonet.protocol.proposal.Remark;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.app.bench.sim.SimulatedProcess.Stored;
@@ -136,7 +137,7 @@ final class Debate {
     }
 
     private Charter charter() {
-        var vote = new Procedure.Vote(world.random.nextInt(2) * 1_500L, 3_000, 600, 100_000, 500_001, world.chance(80));
+        var vote = new Procedure.Vote(world.random.nextInt(2) * 1_500L, 3_000, 600, 100_000, 500_001, world.chance(80), false);
         var deposit = new Deposit(Asset.ATN, Amount.ofTokens(10));
         List<Identity> registrars = List.of(people.get(1).identity);
         Procedure signatures = new Procedure.Signatures(3, 5_000);
@@ -152,33 +153,17 @@ final class Debate {
     /** Members stop what they approved by approving something else, so nobody has a veto. */
     private static Charter approving(Charter charter) {
         return new Charter(
-                charter.electorate(),
-                charter.procedure(),
-                charter.delayMillis(),
-                charter.changeDelayMillis(),
-                charter.spending(),
-                charter.spendingMillis(),
-                Optional.empty(),
-                charter.topics(),
-                charter.moderators());
+                charter.electorate(), charter.procedure(), charter.delayMillis(), charter.changeDelayMillis(), charter.spending(), charter.spendingMillis(), Optional.empty(), charter.topics(), charter.moderators(), Optional.empty());
     }
 
     private Charter charter(Electorate electorate, Procedure procedure) {
         return new Charter(
-                electorate,
-                procedure,
-                800,
-                1_600,
-                Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(200)),
-                20_000,
-                world.chance(50)
+                electorate, procedure, 800, 1_600, Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(200)), 20_000, world.chance(50)
                         ? Optional.of(new VetoRight(
                                 List.of(people.get(2).identity, people.get(3).identity),
                                 1 + world.random.nextInt(2),
                                 600_000))
-                        : Optional.empty(),
-                List.of("money"),
-                List.of(people.get(4).identity));
+                        : Optional.empty(), List.of("money"), List.of(people.get(4).identity), Optional.empty());
     }
 
     private void found(Party founder) {
@@ -197,7 +182,7 @@ final class Debate {
                     ? charter()
                     : charter(
                             new Electorate.Members(List.copyOf(organisations)),
-                            new Procedure.Vote(0, 3_000, 600, 100_000, 500_001, true));
+                            new Procedure.Vote(0, 3_000, 600, 100_000, 500_001, true, false));
             List<Identity> members = charter.electorate() instanceof Electorate.Named
                     ? people.subList(0, 5).stream()
                             .map(person -> person.identity)
@@ -231,11 +216,7 @@ final class Debate {
             guardian.act(
                     constitution,
                     new ConstitutionCommand.ProposeAmendment(
-                            "governor",
-                            "it may",
-                            "",
-                            Tables.empty(),
-                            organisations.stream().findFirst()));
+                            "governor", "it may", "", Tables.empty(), organisations.stream().findFirst(), Optional.empty()));
         } else if (state.governor().isEmpty()) {
             guardian.act(constitution, new ConstitutionCommand.GiveOpinion(1, true, ""));
         }
@@ -253,7 +234,7 @@ final class Debate {
                     dao,
                     state.members().containsKey(other.identity) && world.chance(10)
                             ? new DaoCommand.Strike(other.identity)
-                            : new DaoCommand.Register(other.identity));
+                            : new DaoCommand.Register(other.identity, Optional.empty()));
         }
         boolean staked = state.members().containsKey(who)
                 && state.members().get(who).pledge().isPresent();
@@ -409,7 +390,7 @@ final class Debate {
             return;
         }
         if (now instanceof ProposalState.Discussing || world.chance(10)) {
-            person.act(proposal, new ProposalCommand.Post("I think", 0, entry.get()));
+            person.act(proposal, new ProposalCommand.Post("I think", 0, entry.get(), Remark.Side.NEITHER));
         } else if (world.chance(70)) {
             person.act(
                     proposal,

@@ -62,7 +62,7 @@ class EarlyTrainingTest {
         workshop.validationMillis = VALIDATION_MILLIS;
         // The owner expects no training time, so only the elapsed time sets a quorum's deadline.
         workshop.scaling =
-                Optional.of(new ScalingTerms(CheckedWorkshop.OPTIMIZATION, true, Optional.of(new Quorum(2_000, 0)))
+                Optional.of(new ScalingTerms(CheckedWorkshop.OPTIMIZATION, true, Optional.of(new Quorum(2_000, 0, 0)))
                         .withHeadStart(headStart));
         return workshop;
     }

@@ -354,7 +354,7 @@ class EarningsTest {
             }
         };
         var run = new OwnerDataWorkshop(1);
-        run.scaling = Optional.of(new ScalingTerms(0, 0, false, true, Optional.empty()));
+        run.scaling = Optional.of(new ScalingTerms(0, 0, false, true, Optional.empty(), Optional.empty(), 0, false));
         run.workers = List.of(2, 3, 4, 5, 6, 7);
         var jobs = List.of(new ParticipantConfig(Role.SOLVER, "solver", Stake.USUAL, Optional.empty()));
         run.start()

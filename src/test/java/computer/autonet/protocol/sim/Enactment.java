@@ -1,5 +1,6 @@
 package computer.autonet.protocol.sim;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.protocol.constitution.ConstitutionCommand;
@@ -15,7 +16,7 @@ final class Enactment {
     /** Proposes and adopts the change, and waits until it is in force. */
     static void of(World world, Party guardian, Parameter parameter, long value) {
         var changes = new TreeMap<>(Map.of(parameter.label(), value));
-        guardian.act(world.constitution(), new ConstitutionCommand.ProposeAmendment("Change", "b", "", changes));
+        guardian.act(world.constitution(), new ConstitutionCommand.ProposeAmendment("Change", "b", "", changes, Optional.empty(), Optional.empty()));
         var amendments = world.read(world.constitution(), ConstitutionState.class)
                 .orElseThrow()
                 .amendments();

@@ -113,7 +113,7 @@ final class EndingSimulation {
             workshop.solverData = this == SOLVER_DATA || this == PRIVATE_DATA;
             workshop.privateData = this == PRIVATE_DATA;
             if (round() > 1) {
-                workshop.scaling = Optional.of(new ScalingTerms(0, 0, false, true, Optional.empty())
+                workshop.scaling = Optional.of(new ScalingTerms(0, 0, false, true, Optional.empty(), Optional.empty(), 0, false)
                         .withHeadStart(this == HEAD_START)
                         .withJoiningTime(100_000_000));
             }

@@ -169,7 +169,7 @@ final class Gibberish {
 
     private Command carried() {
         return random.nextBoolean()
-                ? new ProjectCommand.Join()
+                ? new ProjectCommand.Join(Optional.empty())
                 : (Command) make(random.nextInt(3) == 0 ? ProjectCommand.Join.class : ProjectCommand.Found.class);
     }
 

@@ -59,7 +59,7 @@ class HeadStartRulesTest {
 
     /** Fifteen solvers, and no quorum that would replace a stalling checker. */
     private static ScriptedProject patientProject(long seed) {
-        var scaling = new ScalingTerms(0, 0, true, true, Optional.empty()).withHeadStart(true);
+        var scaling = new ScalingTerms(0, 0, true, true, Optional.empty(), Optional.empty(), 0, false).withHeadStart(true);
         var project = ScriptedProject.atVersion4(seed, terms(4, scaling), 15, 3);
         project.coordinators.forEach(seat -> seat.voteMillis = VALIDATION_MILLIS);
         return project;

@@ -198,15 +198,7 @@ final class Lawsuits {
             return;
         }
         var charter = new Charter(
-                new Electorate.Named(),
-                new Procedure.Jury(court.orElseThrow(), 4_000),
-                500,
-                500,
-                Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(20)),
-                20_000,
-                Optional.empty(),
-                List.of(),
-                List.of());
+                new Electorate.Named(), new Procedure.Jury(court.orElseThrow(), 4_000), 500, 500, Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(20)), 20_000, Optional.empty(), List.of(), List.of(), Optional.empty());
         founder.act(
                 world.account(founder.identity),
                 new AccountCommand.Create(
@@ -301,8 +293,8 @@ final class Lawsuits {
             juror.act(
                     id,
                     trial.matter().confidential()
-                            ? new TrialCommand.Submit("", Optional.of(BLOB))
-                            : new TrialCommand.Submit("I saw it", Optional.empty()));
+                            ? new TrialCommand.Submit("", Optional.of(BLOB), false)
+                            : new TrialCommand.Submit("I saw it", Optional.empty(), false));
             return;
         }
         if (trial.stage() == Stage.SEALING

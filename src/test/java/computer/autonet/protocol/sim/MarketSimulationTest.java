@@ -258,27 +258,11 @@ class MarketSimulationTest {
         submit(
                 BUYER,
                 new MarketCommand.Ask(
-                        ask.tab(),
-                        ask.provider(),
-                        1,
-                        ask.price(),
-                        10,
-                        ask.envelope(),
-                        ask.hint(),
-                        Hash.digest("other"),
-                        ask.input()));
+                        ask.tab(), ask.provider(), 1, ask.price(), 10, ask.envelope(), ask.hint(), Hash.digest("other"), ask.input(), Optional.empty(), false));
         submit(
                 BUYER,
                 new MarketCommand.Ask(
-                        sim.buyer("1").tab(),
-                        ask.provider(),
-                        1,
-                        ask.price(),
-                        10,
-                        ask.envelope(),
-                        ask.hint(),
-                        ask.saltHash(),
-                        ask.input()));
+                        sim.buyer("1").tab(), ask.provider(), 1, ask.price(), 10, ask.envelope(), ask.hint(), ask.saltHash(), ask.input(), Optional.empty(), false));
         sim.finish();
         assertThat(sim.logged(MarketEvent.Declined.class)).hasSize(2);
     }
@@ -304,9 +288,9 @@ class MarketSimulationTest {
                         BUYER,
                         new AccountCommand.Withdraw(
                                 Tables.at(sim.state().tabs(), tab).lock())));
-        var answer = new MarketCommand.Answer(request, 10, Bytes.EMPTY);
+        var answer = new MarketCommand.Answer(request, 10, Bytes.EMPTY, Optional.empty());
         refused("NOT_YOURS", () -> submit(DEAR, answer));
-        refused("INVALID_ARGUMENT", () -> submit(CHEAP, new MarketCommand.Answer(request, 11, Bytes.EMPTY)));
+        refused("INVALID_ARGUMENT", () -> submit(CHEAP, new MarketCommand.Answer(request, 11, Bytes.EMPTY, Optional.empty())));
         submit(CHEAP, answer);
         refused("ALREADY_DONE", () -> submit(CHEAP, answer));
         sim.finish();

@@ -254,21 +254,7 @@ class OwnerDataWorkshop {
 
     private ProjectTerms onSolverData(ProjectTerms terms) {
         return new ProjectTerms(
-                terms.name(),
-                terms.recipe(),
-                terms.initialModel(),
-                rounds,
-                reward,
-                terms.solvers(),
-                terms.coordinators(),
-                1,
-                List.of(),
-                ATTEMPTS,
-                phases,
-                privateData,
-                samples,
-                privateData ? 0 : ProjectTerms.USUAL_SHARE,
-                privateData ? ProjectTerms.USUAL_SHARE : 0);
+                terms.name(), terms.recipe(), terms.initialModel(), rounds, reward, terms.solvers(), terms.coordinators(), 1, List.of(), ATTEMPTS, phases, privateData, samples, privateData ? 0 : ProjectTerms.USUAL_SHARE, privateData ? ProjectTerms.USUAL_SHARE : 0, Optional.empty(), Optional.empty());
     }
 
     /** The events of this type in a process's log. */

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.sim;
 
+import computer.autonet.base.Tables;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -402,9 +403,7 @@ final class Party {
             act(
                     task,
                     new TaskCommand.ShareData(new DataShare(
-                            blob("data", identity.address()),
-                            blob("keys", task.hash()),
-                            s.seating().evidence().sample(identity).map(sample -> blob("run", sample.seed())))));
+                            blob("data", identity.address()), blob("keys", task.hash()), s.seating().evidence().sample(identity).map(sample -> blob("run", sample.seed())), Optional.empty(), Optional.empty())));
         } else if (state instanceof TaskState.Pleading s && s.awaits(identity) && !isSilent("plead", task.hash())) {
             act(task, new TaskCommand.Plead(lies("plead", task.hash())));
         } else if (state instanceof TaskState.Sealing s
@@ -471,33 +470,29 @@ final class Party {
         if (!lies("vote", terms.reference())) {
             return day == 1
                     ? Vote.blind(truths, evidenceDigest)
-                    : new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest);
+                    : new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest, Optional.empty(), Tables.empty());
         }
         return switch (Math.floorMod(salt("lie", terms.reference()).hashCode(), 7)) {
             case 0 ->
-                new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, identity.address());
+                new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, identity.address(), Optional.empty(), Tables.empty());
             case 1 -> Vote.blind(truths, evidenceDigest);
             case 2 -> {
                 scores.replaceAll((solver, score) -> score / 2 + 50_000);
-                yield new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest);
+                yield new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest, Optional.empty(), Tables.empty());
             }
             case 3 -> {
                 scores.replaceAll((solver, score) -> -1L);
-                yield new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest);
+                yield new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest, Optional.empty(), Tables.empty());
             }
             case 4 ->
                 new Vote(
-                        new TreeMap<>(),
-                        List.of(),
-                        List.copyOf(evidence.solutions().keySet()),
-                        List.of(),
-                        evidenceDigest);
+                        List.of(), List.of(), new TreeMap<>(), List.of(), List.of(), List.copyOf(evidence.solutions().keySet()), List.of(), Tables.empty(), evidenceDigest, Optional.empty(), Tables.empty());
             case 5 -> {
                 scores.replaceAll((solver, score) -> Long.MAX_VALUE);
-                yield new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest);
+                yield new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest, Optional.empty(), Tables.empty());
             }
             default ->
-                new Vote(truths, truths, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest);
+                new Vote(truths, truths, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest, Optional.empty(), Tables.empty());
         };
     }
 

@@ -33,7 +33,7 @@ class ProjectCancellationTest {
     private static OwnerDataWorkshop workshop(long seed, boolean checkers) {
         var workshop = new OwnerDataWorkshop(seed);
         workshop.rounds = 8;
-        workshop.scaling = Optional.of(new ScalingTerms(0, 0, false, true, Optional.empty()))
+        workshop.scaling = Optional.of(new ScalingTerms(0, 0, false, true, Optional.empty(), Optional.empty(), 0, false))
                 .filter(terms -> checkers);
         return workshop;
     }

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class QuorumRulesTest {
     private static ScriptedProject sampled(int slots, int solvers) {
-        var scaling = new ScalingTerms(600_000, 0, false, false, ScriptedProject.QUORUM);
+        var scaling = new ScalingTerms(600_000, 0, false, false, ScriptedProject.QUORUM, Optional.empty(), 0, false);
         return new ScriptedProject(1, terms(3, slots, scaling, 2, REWARD), solvers, 3);
     }
 
@@ -158,7 +158,7 @@ class QuorumRulesTest {
     @Test
     void quorum07AFloorForVotesNeedsVersion4AndMustFitTheTimeToVote() {
         LongFunction<ProjectTerms> withFloor = millis ->
-                terms(1, 2, new ScalingTerms(0, 0, false, true, Optional.of(new Quorum(1_000, 0, millis))), 0, REWARD);
+                terms(1, 2, new ScalingTerms(0, 0, false, true, Optional.of(new Quorum(1_000, 0, millis)), Optional.empty(), 0, false), 0, REWARD);
         Law law = ScriptedProject.LAW.with(Parameter.RULES_VERSION, 4);
         long longest = withFloor.apply(0).phases().sealMillis();
 

@@ -65,21 +65,13 @@ class RevocationSimulationTest {
                     .created(account)
                     .get(0);
             var charter = new Charter(
-                    new Electorate.People(PEOPLE.subList(0, 1)),
-                    new Procedure.Vote(0, VOTING_MILLIS, 1_000, 200_000, 500_001, false),
-                    0,
-                    0,
-                    Tables.empty(),
-                    1,
-                    Optional.empty(),
-                    List.of(),
-                    List.of());
+                    new Electorate.People(PEOPLE.subList(0, 1)), new Procedure.Vote(0, VOTING_MILLIS, 1_000, 200_000, 500_001, false, false), 0, 0, Tables.empty(), 1, Optional.empty(), List.of(), List.of(), Optional.empty());
             var club = new DaoCommand.Found(PEOPLE.get(0), "club", "", charter, List.of());
             dao = send(0, account, new AccountCommand.Create(club))
                     .created(account)
                     .get(0);
             certify(0, "", 0);
-            send(0, dao, new DaoCommand.Register(PEOPLE.get(0)));
+            send(0, dao, new DaoCommand.Register(PEOPLE.get(0), Optional.empty()));
             admit(0, "", "ann", 1);
             admit(1, "/ann", "bot", 2);
             admit(0, "", "bob", 3);
@@ -107,7 +99,7 @@ class RevocationSimulationTest {
             var consent = KeyConsent.of(KEYS.get(key), id);
             send(issuer, tree, new AutoidCommand.Issue(parent, label, HolderKind.HUMAN, true, consent));
             certify(issuer, id.path(), key);
-            send(0, dao, new DaoCommand.Register(PEOPLE.get(key)));
+            send(0, dao, new DaoCommand.Register(PEOPLE.get(key), Optional.empty()));
             send(key, dao, new DaoCommand.Link(PEOPLE.get(key), tree));
         }
 

@@ -231,7 +231,7 @@ final class ScriptedMember {
         var scores = new TreeMap<Identity, Long>();
         evidence.solutions().keySet().forEach(solver -> scores.put(solver, Law.WHOLE));
         unreadable.forEach(scores::remove);
-        return new Vote(scores, List.of(), unreadable, List.of(), votesWrongly ? FORGED_SECRET : SALT)
+        return new Vote(List.of(), List.of(), scores, List.of(), List.of(), unreadable, List.of(), Tables.empty(), votesWrongly ? FORGED_SECRET : SALT, Optional.empty(), Tables.empty())
                 .with(report.apply(evidence.terms()));
     }
 

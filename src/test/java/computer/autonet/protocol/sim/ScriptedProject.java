@@ -52,8 +52,8 @@ import java.util.stream.IntStream;
 final class ScriptedProject {
     static final long TRAINING_MILLIS = 10_000;
     static final Amount REWARD = Amount.ofTokens(100);
-    static final Optional<Quorum> QUORUM = Optional.of(new Quorum(1_000, TRAINING_MILLIS));
-    static final ScalingTerms CHECKED = new ScalingTerms(600_000, 0, true, true, QUORUM);
+    static final Optional<Quorum> QUORUM = Optional.of(new Quorum(1_000, TRAINING_MILLIS, 0));
+    static final ScalingTerms CHECKED = new ScalingTerms(600_000, 0, true, true, QUORUM, Optional.empty(), 0, false);
     static final Law LAW = Law.FIRST
             .with(Parameter.RULES_VERSION, 3)
             .with(Parameter.BEACON_MEMBERS, 1)
@@ -156,7 +156,7 @@ final class ScriptedProject {
         List<BlobId> shards = IntStream.range(0, 17)
                 .mapToObj(i -> new BlobId(Hash.digest("shard " + i)))
                 .toList();
-        var data = new OwnerData(shards, new BlobId(Hash.digest("validation")), Optional.empty(), false, true);
+        var data = new OwnerData(shards, new BlobId(Hash.digest("validation")), Optional.empty(), false, true, Optional.empty(), Optional.empty());
         return ProjectTerms.withOwnerData(
                 "scaled",
                 new Recipe("mlp", 8, 8, 10, 1, 96, 32, 1_200, 8),

@@ -63,7 +63,7 @@ import java.util.stream.Stream;
 /** A bounty of 1,000 ATN under the real rules and lock times, with scripted members that fit real weights on a {@link BountyTable}. */
 final class SimulatedBounty {
     static final Amount BOUNTY = Amount.ofTokens(1_000);
-    static final BountyTerms OFFER = new BountyTerms(BOUNTY, 2, 5_000, "y", List.of("x"));
+    static final BountyTerms OFFER = new BountyTerms(BOUNTY, 2, 5_000, "y", List.of("x"), Optional.empty());
     static final Law LAW = ScriptedProject.LAW.with(Parameter.RULES_VERSION, 5);
 
     private static final Amount FUNDS = Amount.ofTokens(10_000);
@@ -318,7 +318,7 @@ final class SimulatedBounty {
         }
         models.put(round, next);
         double loss = table.meanLoss(round, next);
-        return new Vote(shares, TaskState.missing(revealed, weights), List.of(), List.of(), SALT)
+        return new Vote(List.of(), List.of(), shares, List.of(), TaskState.missing(revealed, weights), List.of(), List.of(), Tables.empty(), SALT, Optional.empty(), Tables.empty())
                 .with(RoundReport.of("mse", loss, loss, List.of())
                         .withBounty(new BountyFit(removed, weights, shares, redundant)));
     }

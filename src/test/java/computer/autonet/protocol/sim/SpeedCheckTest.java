@@ -77,7 +77,7 @@ class SpeedCheckTest {
 
     @Test
     void aMachineThatMeetsTheDeadlinesButNotTheQuorumDoesNotStake() {
-        start(30, Optional.of(new Quorum(8_000, 800)));
+        start(30, Optional.of(new Quorum(8_000, 800, 0)));
 
         assertThat(staked()).containsOnly(Role.AGGREGATOR);
         assertThat(workshop.troubles())
@@ -86,7 +86,7 @@ class SpeedCheckTest {
 
     @Test
     void aMachineThatWasBusyWhileItWasTimedIsTimedAgain() {
-        start(120, Optional.of(new Quorum(8_000, 40_000)));
+        start(120, Optional.of(new Quorum(8_000, 40_000, 0)));
         assertThat(staked()).containsOnly(Role.AGGREGATOR);
 
         report(40);
@@ -97,7 +97,7 @@ class SpeedCheckTest {
 
     @Test
     void aMachineThatWouldOnlyJustMissEveryQuorumDoesNotStake() {
-        start(51, Optional.of(new Quorum(8_000, 40_000)));
+        start(51, Optional.of(new Quorum(8_000, 40_000, 0)));
 
         assertThat(workshop.troubles()).anyMatch(trouble -> trouble.contains("examples/s (train --worker-speed)"));
         assertThat(staked()).containsOnly(Role.AGGREGATOR);
@@ -105,7 +105,7 @@ class SpeedCheckTest {
 
     @Test
     void theThirdRefusalStandsForFiveMinutes() {
-        start(120, Optional.of(new Quorum(8_000, 40_000)));
+        start(120, Optional.of(new Quorum(8_000, 40_000, 0)));
         workshop.pass(60_000);
 
         report(40);

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.sim;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.app.bench.sim.SimulatedProcess.Stored;
@@ -335,21 +336,7 @@ final class Workshop {
                 .encode();
         blobs.put(BlobId.of(initial).hash(), initial);
         var terms = new ProjectTerms(
-                "stripes",
-                Recipes.toProject(new TrainingPlan(Town.MODEL, 7, 60, 64, 500_000, 6)),
-                BlobId.of(initial),
-                rounds,
-                BUDGET.share(1, Math.max(10, rounds)),
-                seatsAll ? (int) all(Role.SOLVER) : 3,
-                seatsAll ? (int) all(Role.COORDINATOR) : 3,
-                3,
-                List.of(),
-                10,
-                PHASES,
-                false,
-                world.chance(30) ? 2 : 0,
-                ProjectTerms.USUAL_SHARE,
-                0);
+                "stripes", Recipes.toProject(new TrainingPlan(Town.MODEL, 7, 60, 64, 500_000, 6)), BlobId.of(initial), rounds, BUDGET.share(1, Math.max(10, rounds)), seatsAll ? (int) all(Role.SOLVER) : 3, seatsAll ? (int) all(Role.COORDINATOR) : 3, 3, List.of(), 10, PHASES, false, world.chance(30) ? 2 : 0, ProjectTerms.USUAL_SHARE, 0, Optional.empty(), Optional.empty());
         SigningKey owner = key(0);
         ProcessId account = world.account(owner.identity());
         var create = new AccountCommand.Create(

@@ -137,7 +137,7 @@ class StorageRulesTest {
                 .mapToObj(i -> ShardTree.of(List.of(ShardTree.segment(first[i]), ShardTree.segment(second[i]))))
                 .toList();
         var manifest = new Manifest(
-                BlobId.of(content), layout, trees.stream().map(ShardTree::root).toList());
+                BlobId.of(content), layout.size(), layout, trees.stream().map(ShardTree::root).toList(), List.of(), Zones.ANY);
         assertThat(manifest.proves(2, 1, second[2], trees.get(2).path(1))).isTrue();
         assertThat(manifest.proves(1, 1, second[2], trees.get(2).path(1))).isFalse();
         assertThat(manifest.proves(2, 0, second[2], trees.get(2).path(1))).isFalse();
@@ -150,10 +150,10 @@ class StorageRulesTest {
     void stor04Stor14NoManifestSaysThatAnAbsurdSizeWasPacked() {
         var packed = new Layout(8_192, new Policy(2, 1));
         List<Hash> shards = List.of(Hash.digest("a"), Hash.digest("b"), Hash.digest("c"));
-        assertThat(new Manifest(BlobId.of(new byte[1]), 1 << 20, packed, shards).isPacked())
+        assertThat(new Manifest(BlobId.of(new byte[1]), 1 << 20, packed, shards, List.of(), Zones.ANY).isPacked())
                 .isTrue();
         for (long size : new long[] {Long.MAX_VALUE, Long.MAX_VALUE - Packing.PART, 1L << 41, 8_191}) {
-            assertThatThrownBy(() -> new Manifest(BlobId.of(new byte[1]), size, packed, shards))
+            assertThatThrownBy(() -> new Manifest(BlobId.of(new byte[1]), size, packed, shards, List.of(), Zones.ANY))
                     .as("%d bytes", size)
                     .isInstanceOf(IllegalArgumentException.class);
         }
@@ -300,15 +300,7 @@ class StorageRulesTest {
     @Test
     void stor11WhatNobodyHasProlongedIsKeptForOneMoreDay() {
         var claim = new Claim(
-                Ed25519Key.ofSeed(Hash.digest("ada").toArray()).identity(),
-                Optional.empty(),
-                BlobId.of(new byte[1]),
-                1,
-                Optional.of(Policy.TWO_COPIES),
-                1_000,
-                Optional.empty(),
-                0,
-                Bytes.EMPTY);
+                Ed25519Key.ofSeed(Hash.digest("ada").toArray()).identity(), Optional.empty(), BlobId.of(new byte[1]), 1, Optional.of(Policy.TWO_COPIES), 1_000, Optional.empty(), 0, Bytes.EMPTY, List.of(), Zones.ANY, false);
         assertThat(claim.endedBy(1_000)).isTrue();
         assertThat(claim.isForgottenBy(999 + Claim.GRACE_MILLIS)).isFalse();
         assertThat(claim.isForgottenBy(1_000 + Claim.GRACE_MILLIS)).isTrue();

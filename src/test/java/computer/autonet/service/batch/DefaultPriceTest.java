@@ -57,16 +57,7 @@ class DefaultPriceTest {
 
     private JobMarkets job(MarketFunction function, String budget, Optional<String> maxPrice) {
         var order = new BatchOrder(
-                BatchOrder.Payer.of(BUYER),
-                Optional.of(Amount.parseTokens(budget)),
-                maxPrice.map(Amount::parseTokens),
-                Set.of(),
-                OptionalLong.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                10_000,
-                Optional.empty());
+                BatchOrder.Payer.of(BUYER), Optional.of(Amount.parseTokens(budget)), maxPrice.map(Amount::parseTokens), Set.of(), OptionalLong.empty(), Optional.empty(), Optional.empty(), false, 10_000, Optional.empty(), BatchOrder.Consent.DEFAULT);
         return new JobMarkets(
                 session,
                 order,

@@ -1,5 +1,6 @@
 package computer.autonet.service.cloud;
 
+import computer.autonet.protocol.proposal.Remark;
 import static computer.autonet.service.cloud.CircleLedger.ALICE;
 import static computer.autonet.service.cloud.CircleLedger.BOB;
 import static computer.autonet.service.cloud.CircleLedger.CAROL;
@@ -161,7 +162,7 @@ class PinnedCircleTest {
                     member.identity().address(),
                     member.identity(),
                     Optional.of(turn),
-                    new ProposalCommand.Post("forged", 0, vote.member()),
+                    new ProposalCommand.Post("forged", 0, vote.member(), Remark.Side.NEITHER),
                     raw);
             assertThat(network.ledger.handle(proposal, input)).isInstanceOf(Outcome.Record.class);
         }

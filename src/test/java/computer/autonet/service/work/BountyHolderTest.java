@@ -80,7 +80,7 @@ class BountyHolderTest {
                 PhaseTimes.each(60_000),
                 Aggregation.APPEND,
                 Optional.empty(),
-                new BountyTerms(Amount.ofTokens(1_000), 1, 0, "label", List.of()).withFloor(floor));
+                new BountyTerms(Amount.ofTokens(1_000), 1, 0, "label", List.of(), Optional.empty()).withFloor(floor));
         var found = new ProjectCommand.Found(Town.key(0).identity(), terms);
         ProcessId project = Town.get(town.client.submit(
                         Town.key(0),

@@ -131,7 +131,7 @@ class BountyJoiningTest {
                 PhaseTimes.each(60_000),
                 Aggregation.APPEND,
                 Optional.empty(),
-                new BountyTerms(Amount.ofTokens(1_000), 3, 0, "churned", List.of("age", "shop"))));
+                new BountyTerms(Amount.ofTokens(1_000), 3, 0, "churned", List.of("age", "shop"), Optional.empty())));
     }
 
     @AfterEach
@@ -340,7 +340,7 @@ class BountyJoiningTest {
 
     @Test
     void join12AnAggregatorIsDueInTheFirstHalfOfABountysJoiningTime() {
-        var offer = new BountyTerms(Amount.ofTokens(1_000), 3, 600_000, "churned", List.of());
+        var offer = new BountyTerms(Amount.ofTokens(1_000), 3, 600_000, "churned", List.of(), Optional.empty());
         ProjectState.Founded waiting = state(create(state(bounty)
                 .terms()
                 .with(new Safeguards(false, Aggregation.APPEND, Optional.empty(), List.of(), Optional.of(offer)))));
@@ -363,7 +363,7 @@ class BountyJoiningTest {
 
     @Test
     void aModelThatReadsAnUnlistedColumnIsRefused() throws IOException {
-        var listing = new BountyTerms(Amount.ofTokens(1_000), 3, 0, "churned", List.of("shop"));
+        var listing = new BountyTerms(Amount.ofTokens(1_000), 3, 0, "churned", List.of("shop"), Optional.empty());
         ProcessId misleading = create(state(bounty)
                 .terms()
                 .with(new Safeguards(false, Aggregation.APPEND, Optional.empty(), List.of(), Optional.of(listing))));

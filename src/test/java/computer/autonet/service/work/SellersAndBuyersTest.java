@@ -77,13 +77,7 @@ class SellersAndBuyersTest {
 
     private TabMarket job(MarketClient market) {
         var policy = new BatchPolicy(
-                Amount.ofTokens(1),
-                Optional.empty(),
-                BatchPolicy.Market.FUNCTION,
-                Optional.empty(),
-                OptionalLong.empty(),
-                false,
-                10_000);
+                Amount.ofTokens(1), Optional.empty(), BatchPolicy.Market.FUNCTION, Optional.empty(), OptionalLong.empty(), false, 10_000, 0);
         return new TabMarket(market, BUYER, fund(market).tab(), SoldFunction.ROUND, Set.of(), policy);
     }
 

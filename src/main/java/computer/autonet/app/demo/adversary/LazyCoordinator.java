@@ -1,5 +1,7 @@
 package computer.autonet.app.demo.adversary;
 
+import computer.autonet.base.Tables;
+import java.util.Optional;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
@@ -31,7 +33,7 @@ public final class LazyCoordinator extends CoordinatorDuty {
         evidence.solutions().keySet().forEach(solver -> scores.put(solver, Law.WHOLE));
         Hash madeUp = Hash.digest("lazy " + evidence.terms().reference());
         var vote = StampingCoordinator.stamped(
-                new Vote(scores, List.of(), List.of(), List.of(), madeUp), evidence, context.me());
+                new Vote(List.of(), List.of(), scores, List.of(), List.of(), List.of(), List.of(), Tables.empty(), madeUp, Optional.empty(), Tables.empty()), evidence, context.me());
         return CompletableFuture.completedFuture(
                 evidence.terms().hasOwnerData() ? vote.with(RoundReport.of("accuracy", 1, 0, List.of())) : vote);
     }

@@ -108,7 +108,7 @@ final class BountySource extends PrivateDataSource {
 
     /** The unchanged base is never admitted, so a recipe that diverges costs its holder nothing. */
     @Override
-    CompletionStage<Trainer.Trained> recover(Parameters base, CompletionStage<Trainer.Trained> training) {
+    public CompletionStage<Trainer.Trained> recover(Parameters base, CompletionStage<Trainer.Trained> training) {
         return new OwnerDataSource().recover(base, training);
     }
 
@@ -124,14 +124,14 @@ final class BountySource extends PrivateDataSource {
     }
 
     @Override
-    CompletionStage<Parameters> average(
+    public CompletionStage<Parameters> average(
             ParticipantContext context, ProjectState.Founded project, AggregationTerms job) {
         TaskResult result = ((Stage.Averaging) project.stage()).result();
         return context.terms(job.task()).thenCompose(terms -> new BountyWork(context, terms).nextModel(result));
     }
 
     @Override
-    boolean fitsWeights() {
+    public boolean fitsWeights() {
         return true;
     }
 }

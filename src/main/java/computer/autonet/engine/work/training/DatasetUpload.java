@@ -91,7 +91,7 @@ public final class DatasetUpload {
                         index -> put(() ->
                                 granted.codec().encode(projectOwner, index < shards ? shard.apply(index) : validation)))
                 .thenApply(ids ->
-                        new OwnerData(ids.subList(0, shards), ids.get(shards), granted.members(), false, false)));
+                        new OwnerData(ids.subList(0, shards), ids.get(shards), granted.members(), false, false, Optional.empty(), Optional.empty())));
     }
 
     private record Access(ShardCodec codec, Optional<NamedMembers> members) {}

@@ -61,18 +61,18 @@ final class OwnerDataSource extends TrainingSource {
     }
 
     @Override
-    Examples replayOrder(Examples examples) {
+    public Examples replayOrder(Examples examples) {
         return examples;
     }
 
     /** OWNED-10: a divergence on the owner's data is not the solver's fault. */
     @Override
-    CompletionStage<Trainer.Trained> recover(Parameters base, CompletionStage<Trainer.Trained> training) {
+    public CompletionStage<Trainer.Trained> recover(Parameters base, CompletionStage<Trainer.Trained> training) {
         return TrainingReplay.outcome(training).thenApply(trained -> trained.orElseGet(() -> Divergence.from(base)));
     }
 
     @Override
-    boolean claimsDivergence(TrainingReplay.Claim claim, TaskTerms terms, Parameters start) {
+    public boolean claimsDivergence(TrainingReplay.Claim claim, TaskTerms terms, Parameters start) {
         // The trace is compared first, which spares encoding a model.
         return claim.isOf(terms, new TrainingDigest(claim.update().plaintext(), Divergence.TRACE.root(), new float[0]))
                 && claim.isOf(terms, start, Optional.of(Divergence.from(start)));
@@ -103,7 +103,7 @@ final class OwnerDataSource extends TrainingSource {
     }
 
     @Override
-    CompletionStage<Parameters> average(
+    public CompletionStage<Parameters> average(
             ParticipantContext context, ProjectState.Founded project, AggregationTerms job) {
         return context.terms(job.task()).thenCompose(terms -> average(context, job.task(), terms, job.updates()));
     }
@@ -146,7 +146,7 @@ final class OwnerDataSource extends TrainingSource {
 
     /** Data that the owner withholds is nobody else's fault, so it is an exception and not a finding. */
     @Override
-    <T> T withAuditData(
+    public <T> T withAuditData(
             PublishedRound round,
             Update update,
             Optional<DataShare> share,

@@ -44,7 +44,7 @@ final class PledgedDataSource extends SolverDataSource {
     }
 
     @Override
-    <T> T withAuditData(
+    public <T> T withAuditData(
             PublishedRound round,
             Update update,
             Optional<DataShare> share,
@@ -77,7 +77,7 @@ final class PledgedDataSource extends SolverDataSource {
 
     /** Without open data, a seat that challenges has to publish the key that the solver gave it. */
     @Override
-    Optional<Hash> keyToDisclose(PublishedRound round, DataShare share, List<Hash> seatKeys) {
+    public Optional<Hash> keyToDisclose(PublishedRound round, DataShare share, List<Hash> seatKeys) {
         if (share.dataKey().isPresent()) {
             return Optional.empty();
         }

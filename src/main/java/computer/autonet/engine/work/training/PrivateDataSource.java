@@ -61,12 +61,12 @@ sealed class PrivateDataSource extends SolverDataSource permits BountySource {
     }
 
     @Override
-    void requireReplayable(TaskTerms terms) {
+    public void requireReplayable(TaskTerms terms) {
         throw dataIsPrivate(terms);
     }
 
     @Override
-    <T> T withAuditData(
+    public <T> T withAuditData(
             PublishedRound round,
             Update update,
             Optional<DataShare> share,

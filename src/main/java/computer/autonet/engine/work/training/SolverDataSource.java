@@ -93,17 +93,17 @@ public abstract sealed class SolverDataSource extends TrainingSource permits Ple
     abstract Measurement measurement(ParticipantContext context);
 
     @Override
-    boolean scoresUpdates() {
+    public boolean scoresUpdates() {
         return !fitsWeights();
     }
 
     @Override
-    Examples replayOrder(Examples examples) {
+    public Examples replayOrder(Examples examples) {
         return examples.canonical();
     }
 
     @Override
-    CompletionStage<Parameters> average(
+    public CompletionStage<Parameters> average(
             ParticipantContext context, ProjectState.Founded project, AggregationTerms job) {
         List<Identity> order = job.updates().stream().map(Update::solver).toList();
         int count = context.trainer().parameterCount(Recipes.model(job.recipe()));

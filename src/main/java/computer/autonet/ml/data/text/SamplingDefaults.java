@@ -16,10 +16,6 @@ public record SamplingDefaults(Optional<Double> temperature, Optional<Double> to
 
     private static final double MAX_TEMPERATURE = 2;
 
-    public SamplingDefaults(Optional<Double> temperature, Optional<Double> topP) {
-        this(temperature, topP, SamplingControls.NONE);
-    }
-
     static SamplingDefaults of(JsonNode config) {
         return new SamplingDefaults(
                 config.path("do_sample").asBoolean(true)

@@ -19,10 +19,6 @@ public record LlamaConfig(DecoderShape shape, float[] frequencies, StoredTensor.
     private static final List<String> TYPES =
             List.of("llama", "mistral", "qwen2", "qwen3", "smollm3", GemmaConfig.TYPE, "gpt2");
 
-    public LlamaConfig(DecoderShape shape, float[] frequencies) {
-        this(shape, frequencies, StoredTensor.Encoding.BF16);
-    }
-
     /** Throws RECIPE_INVALID, naming the key, for anything that this family would compute differently from transformers. */
     public static LlamaConfig read(Path file) {
         return parse(ConfigFile.read(file));

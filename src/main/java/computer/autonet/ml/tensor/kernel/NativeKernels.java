@@ -70,7 +70,7 @@ public final class NativeKernels implements Kernels {
     public PageKernel pageKernel() {
         return new PageKernel() {
             @Override
-            void multiplyRows(
+            public void multiplyRows(
                     int rows,
                     int depth,
                     float[] a,

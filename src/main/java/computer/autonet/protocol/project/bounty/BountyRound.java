@@ -22,11 +22,6 @@ public record BountyRound(int round, Amount offered, long removedMicros, List<Ho
         holders = List.copyOf(holders);
     }
 
-    /** A round that pays for all the loss that it removes. */
-    public BountyRound(int round, Amount offered, long removedMicros, List<HolderPay> holders) {
-        this(round, offered, removedMicros, holders, 0);
-    }
-
     /** BOUNTY-05: the division of the current round's pay. */
     public static BountyRound of(ProjectState.Founded project, List<Identity> drawn, TaskResult result) {
         BountyFit fit = result.report().flatMap(RoundReport::bounty).orElseThrow();

@@ -19,24 +19,24 @@ final class BountyDataPolicy extends SolverDataPolicy {
     }
 
     @Override
-    Optional<Refusal> exclusion(MemberKey who) {
+    public Optional<Refusal> exclusion(MemberKey who) {
         return Optional.empty();
     }
 
     /** Coordinators and aggregators need only the test rows. */
     @Override
-    boolean suppliesDataToAnybody() {
+    public boolean suppliesDataToAnybody() {
         return true;
     }
 
     /** The first round pays most, so holders may well leave after it. */
     @Override
-    int awaitedSolvers(ProjectState.Founded state) {
+    public int awaitedSolvers(ProjectState.Founded state) {
         return state.round() == 1 ? bounty.minHolders() : 1;
     }
 
     @Override
-    Duration joiningTime(long timeDivisor) {
+    public Duration joiningTime(long timeDivisor) {
         return ScalingTerms.NONE.withJoiningTime(bounty.joiningMillis()).joiningTime(timeDivisor);
     }
 }

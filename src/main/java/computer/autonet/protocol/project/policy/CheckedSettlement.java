@@ -46,7 +46,7 @@ final class CheckedSettlement extends SettlementPolicy {
 
     /** CHECK-08: enough for every redraw and panel behind a full queue, and for a stalled beacon. */
     @Override
-    long liabilityMillis(PhaseTimes phases, Law law) {
+    public long liabilityMillis(PhaseTimes phases, Law law) {
         return law.get(Parameter.BEACON_PATIENCE)
                 + (phases.commitMillis() + phases.openMillis())
                         * RoundChecks.MAX_PENDING
@@ -54,37 +54,37 @@ final class CheckedSettlement extends SettlementPolicy {
     }
 
     @Override
-    int seatBondInPays() {
+    public int seatBondInPays() {
         return 0;
     }
 
     @Override
-    Amount solverStake(ProjectTerms terms, Law law) {
+    public Amount solverStake(ProjectTerms terms, Law law) {
         return new CheckBond(terms, law).stake();
     }
 
     @Override
-    Amount rollbackReserve(ProjectTerms terms, Law law) {
+    public Amount rollbackReserve(ProjectTerms terms, Law law) {
         return new CheckBond(terms, law).uncovered();
     }
 
     @Override
-    int repeatedRounds(ProjectState.Founded state) {
+    public int repeatedRounds(ProjectState.Founded state) {
         return state.nonFinal().withdrawn().size();
     }
 
     @Override
-    int servedRound(ProjectState.Founded state) {
+    public int servedRound(ProjectState.Founded state) {
         return state.ranking().best(state::isFinal);
     }
 
     @Override
-    List<MemberKey> slashedAtPublication(ProjectCommand.Published published) {
+    public List<MemberKey> slashedAtPublication(ProjectCommand.Published published) {
         return published.wrong();
     }
 
     @Override
-    List<Earning> settle(
+    public List<Earning> settle(
             ProjectTransition progress,
             Stage.Averaging averaging,
             ProjectCommand.Published published,
@@ -118,7 +118,7 @@ final class CheckedSettlement extends SettlementPolicy {
 
     /** A withdrawn round returns its reward when it is settled, and its replacement may need that money. */
     @Override
-    boolean awaitsChecks(ProjectState.Founded state) {
+    public boolean awaitsChecks(ProjectState.Founded state) {
         List<PendingRound> pending = state.nonFinal().pending();
         return pending.size() >= RoundChecks.MAX_PENDING
                 || (isEnding(state) && !pending.isEmpty())
@@ -131,7 +131,7 @@ final class CheckedSettlement extends SettlementPolicy {
 
     /** CHECK-11. */
     @Override
-    boolean admitAttempt(ProjectTransition progress) {
+    public boolean admitAttempt(ProjectTransition progress) {
         ProjectState.Founded state = progress.state();
         if (awaitsChecks(state)) {
             progress.awaitMembers();
@@ -146,18 +146,18 @@ final class CheckedSettlement extends SettlementPolicy {
     }
 
     @Override
-    void finish(ProjectTransition progress) {
+    public void finish(ProjectTransition progress) {
         progress.openAttempt();
     }
 
     @Override
-    void close(ProjectTransition progress) {
+    public void close(ProjectTransition progress) {
         progress.record(new ProjectEvent.CloseRequested());
         progress.openAttempt();
     }
 
     @Override
-    void advance(ProjectTransition progress) {
+    public void advance(ProjectTransition progress) {
         var draws = new CheckDraws(progress);
         draws.planRechecks();
         List<PendingRound> finished = progress.state().checkedRounds().stream()

@@ -48,7 +48,7 @@ final class OwnerDataPolicy extends DataPolicy {
     }
 
     @Override
-    boolean suppliesDataToAnybody() {
+    public boolean suppliesDataToAnybody() {
         return data.membership().isEmpty();
     }
 
@@ -64,7 +64,7 @@ final class OwnerDataPolicy extends DataPolicy {
 
     /** OWNED-02, OWNED-11. */
     @Override
-    Optional<Refusal> exclusion(MemberKey who) {
+    public Optional<Refusal> exclusion(MemberKey who) {
         if (who.role() == Role.PROPOSER && taskProposers().isEmpty()) {
             return Optional.of(OwnerData.notAdmitted(who));
         }
@@ -75,7 +75,7 @@ final class OwnerDataPolicy extends DataPolicy {
 
     /** OWNED-02, PROPOSE-02: only a reproducible project waits for proposers, because its models depend on them. */
     @Override
-    void openAttempt(ProjectTransition progress, int round, int attempt, boolean drawn) {
+    public void openAttempt(ProjectTransition progress, int round, int attempt, boolean drawn) {
         Law law = progress.context().law();
         int places = taskProposers().map(TaskProposers::proposers).orElse(0);
         List<Identity> proposers = new ProposerSelection(progress.state(), law).choose(places);
@@ -94,7 +94,7 @@ final class OwnerDataPolicy extends DataPolicy {
 
     /** OWNED-02: the recipe is the owner's, whatever seed a proposer names. */
     @Override
-    Proposal proposal(ProjectState.Founded state, Hash reference, Stage.Proposing proposing) {
+    public Proposal proposal(ProjectState.Founded state, Hash reference, Stage.Proposing proposing) {
         return new Proposal(
                 state.round(),
                 state.attempt(),
@@ -125,19 +125,19 @@ final class OwnerDataPolicy extends DataPolicy {
 
     /** OWNED-03: a solver's slot is its place in the draw. */
     @Override
-    List<Identity> orderSolvers(ProjectState.Founded state, Invitation invitation) {
+    public List<Identity> orderSolvers(ProjectState.Founded state, Invitation invitation) {
         return invitation.candidates().stream()
                 .filter(invitation.members()::contains)
                 .toList();
     }
 
     @Override
-    int leastSolvers() {
+    public int leastSolvers() {
         return data.reproducible() ? terms.solvers() : 1;
     }
 
     @Override
-    int leastTruths() {
+    public int leastTruths() {
         return 0;
     }
 

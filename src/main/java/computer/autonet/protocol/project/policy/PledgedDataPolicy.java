@@ -19,12 +19,12 @@ final class PledgedDataPolicy extends SolverDataPolicy {
     }
 
     @Override
-    Optional<Refusal> exclusion(MemberKey who) {
+    public Optional<Refusal> exclusion(MemberKey who) {
         return Optional.empty();
     }
 
     @Override
-    Optional<Hash> pledge(Role role, ProjectCommand.Join command, Backing stake) {
+    public Optional<Hash> pledge(Role role, ProjectCommand.Join command, Backing stake) {
         return switch (role) {
             case SOLVER -> command.data();
             case COORDINATOR ->
@@ -34,7 +34,7 @@ final class PledgedDataPolicy extends SolverDataPolicy {
     }
 
     @Override
-    Optional<Refusal> unfitPledge(ProjectState.Founded state, Role role, Optional<Hash> pledge) {
+    public Optional<Refusal> unfitPledge(ProjectState.Founded state, Role role, Optional<Hash> pledge) {
         if (role == Role.PROPOSER || role == Role.AGGREGATOR) {
             return Optional.empty();
         }

@@ -20,7 +20,7 @@ final class PrivateDataPolicy extends SolverDataPolicy {
     }
 
     @Override
-    Optional<Refusal> exclusion(MemberKey who) {
+    public Optional<Refusal> exclusion(MemberKey who) {
         return consortium.isEmpty() || who.role() != Role.SOLVER || consortium.contains(who.identity())
                 ? Optional.empty()
                 : Optional.of(new Refusal(
@@ -30,7 +30,7 @@ final class PrivateDataPolicy extends SolverDataPolicy {
     }
 
     @Override
-    long weight() {
+    public long weight() {
         return terms.privateWeight();
     }
 }

@@ -108,22 +108,22 @@ public abstract sealed class SettlementPolicy
         }
 
         @Override
-        long liabilityMillis(PhaseTimes phases, Law law) {
+        public long liabilityMillis(PhaseTimes phases, Law law) {
             return 0;
         }
 
         @Override
-        int seatBondInPays() {
+        public int seatBondInPays() {
             return 0;
         }
 
         @Override
-        List<MemberKey> slashedAtPublication(ProjectCommand.Published published) {
+        public List<MemberKey> slashedAtPublication(ProjectCommand.Published published) {
             return published.wrong();
         }
 
         @Override
-        List<Earning> settle(
+        public List<Earning> settle(
                 ProjectTransition progress,
                 Stage.Averaging averaging,
                 ProjectCommand.Published published,
@@ -154,23 +154,23 @@ public abstract sealed class SettlementPolicy
         }
 
         @Override
-        long liabilityMillis(PhaseTimes phases, Law law) {
+        public long liabilityMillis(PhaseTimes phases, Law law) {
             return terms.liabilityMillis();
         }
 
         @Override
-        int seatBondInPays() {
+        public int seatBondInPays() {
             return 2;
         }
 
         /** CHAL-05: a challenge may yet prove the dissenters right. */
         @Override
-        List<MemberKey> slashedAtPublication(ProjectCommand.Published published) {
+        public List<MemberKey> slashedAtPublication(ProjectCommand.Published published) {
             return List.of();
         }
 
         @Override
-        List<Earning> settle(
+        public List<Earning> settle(
                 ProjectTransition progress,
                 Stage.Averaging averaging,
                 ProjectCommand.Published published,

@@ -43,7 +43,7 @@ abstract sealed class SolverDataPolicy extends DataPolicy
 
     /** PROJ-07, PROJ-08. */
     @Override
-    List<Role> drawnBefore(Role role) {
+    public List<Role> drawnBefore(Role role) {
         return switch (role) {
             case SOLVER -> List.of(Role.PROPOSER);
             case COORDINATOR -> List.of(Role.PROPOSER, Role.SOLVER);
@@ -52,7 +52,7 @@ abstract sealed class SolverDataPolicy extends DataPolicy
     }
 
     @Override
-    void openAttempt(ProjectTransition progress, int round, int attempt, boolean drawn) {
+    public void openAttempt(ProjectTransition progress, int round, int attempt, boolean drawn) {
         Law law = progress.context().law();
         if (new ProjectStaffing(progress.state()).lacksDrawableMembers(law)) {
             progress.awaitMembers();
@@ -98,7 +98,7 @@ abstract sealed class SolverDataPolicy extends DataPolicy
 
     /** PROJ-16: the first proposer in turn chooses the seed. */
     @Override
-    Proposal proposal(ProjectState.Founded state, Hash reference, Stage.Proposing proposing) {
+    public Proposal proposal(ProjectState.Founded state, Hash reference, Stage.Proposing proposing) {
         Identity first = proposing.proposers().stream()
                 .filter(proposer -> !proposing.awaits(proposer))
                 .findFirst()
@@ -115,7 +115,7 @@ abstract sealed class SolverDataPolicy extends DataPolicy
 
     /** TASK-20: in the order in which they joined. */
     @Override
-    List<Identity> orderSolvers(ProjectState.Founded state, Invitation invitation) {
+    public List<Identity> orderSolvers(ProjectState.Founded state, Invitation invitation) {
         return invitation.members().stream()
                 .sorted(Comparator.<Identity>comparingLong(
                                 who -> Tables.at(state.roster(), new MemberKey(Role.SOLVER, who))
@@ -125,12 +125,12 @@ abstract sealed class SolverDataPolicy extends DataPolicy
     }
 
     @Override
-    int leastSolvers() {
+    public int leastSolvers() {
         return 1;
     }
 
     @Override
-    int leastTruths() {
+    public int leastTruths() {
         return terms.truths() / 2 + 1;
     }
 

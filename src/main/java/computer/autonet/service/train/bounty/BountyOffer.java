@@ -124,13 +124,9 @@ record BountyOffer(
     private BountyTerms bounty() {
         var listed = ListedColumns.of(Preprocessing.from(recipe.initial().preprocessing()));
         return new BountyTerms(
-                Parse.amount(settings.get(TrainOption.BOUNTY)),
-                settings.get(TrainOption.SOLVERS),
-                settings.find(TrainOption.JOINING_TIME)
+                Parse.amount(settings.get(TrainOption.BOUNTY)), settings.get(TrainOption.SOLVERS), settings.find(TrainOption.JOINING_TIME)
                         .orElse(DEFAULT_JOINING_TIME)
-                        .toMillis(),
-                listed.label(),
-                listed.columns());
+                        .toMillis(), listed.label(), listed.columns(), Optional.empty());
     }
 
     /** The {@link ProjectName#key}, by which the same command finds its project. Half of its tag depends on the rows alone. */

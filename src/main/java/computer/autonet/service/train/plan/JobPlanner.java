@@ -1,5 +1,6 @@
 package computer.autonet.service.train.plan;
 
+import java.util.List;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.OptionRules;
@@ -224,13 +225,7 @@ public record JobPlanner(TrainSettings settings, DefaultsSource source) {
         return job.with(
                 job.initial(),
                 new TrainingPlan(
-                        plan.model(),
-                        plan.seed(),
-                        plan.steps(),
-                        plan.batch(),
-                        tuned.learningRateMicros(),
-                        plan.segmentSteps(),
-                        tuned.optimization()));
+                        plan.model(), plan.seed(), plan.steps(), plan.batch(), tuned.learningRateMicros(), plan.segmentSteps(), tuned.optimization(), List.of()));
     }
 
     /** With {@code --epochs} a round reads whole shards, so few epochs need more shards. */

@@ -79,7 +79,7 @@ public record RoundWork(
         long least = Math.max(GRACE_MILLIS, law.get(Parameter.SHORTEST_PHASE));
         long grace = Math.max(least, Math.min(validationMillis, trainingMillis / 4));
         long turns = (solvers <= 2 * SOLVERS_PER_NODE ? 2L * Math.min(solvers, SOLVERS_PER_NODE) : 1) * sharing;
-        return new Quorum(grace, Math.min(deadlines.commitMillis(), turns * trainingMillis));
+        return new Quorum(grace, Math.min(deadlines.commitMillis(), turns * trainingMillis), 0);
     }
 
     /**

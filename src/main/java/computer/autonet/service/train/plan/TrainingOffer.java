@@ -97,11 +97,7 @@ public record TrainingOffer(
     OwnerData placeholder(TrainingJob job) {
         BlobId id = job.initial().id();
         return new OwnerData(
-                Collections.nCopies(job.data().shards().size(), id),
-                id,
-                members.isEmpty() ? Optional.empty() : Optional.of(new NamedMembers(members, id, confidential)),
-                false,
-                false);
+                Collections.nCopies(job.data().shards().size(), id), id, members.isEmpty() ? Optional.empty() : Optional.of(new NamedMembers(members, id, confidential)), false, false, Optional.empty(), Optional.empty());
     }
 
     /**

@@ -93,17 +93,8 @@ public record FeatureOptions(TrainSettings settings) {
 
     public BatchOrder order(SigningKey buyer) {
         return new BatchOrder(
-                BatchOrder.Payer.of(buyer),
-                Optional.of(settings.budget()),
-                maxPrice(),
-                Set.of(),
-                settings.find(TrainOption.CHECK).stream()
+                BatchOrder.Payer.of(buyer), Optional.of(settings.budget()), maxPrice(), Set.of(), settings.find(TrainOption.CHECK).stream()
                         .mapToLong(share -> Math.round(share * Law.WHOLE))
-                        .findFirst(),
-                Optional.empty(),
-                settings.find(TrainOption.COURT),
-                false,
-                settings.find(TrainOption.PIECE_TIME).map(Duration::toMillis).orElse(BatchOrder.DEFAULT_PIECE_MILLIS),
-                Optional.of(folder()));
+                        .findFirst(), Optional.empty(), settings.find(TrainOption.COURT), false, settings.find(TrainOption.PIECE_TIME).map(Duration::toMillis).orElse(BatchOrder.DEFAULT_PIECE_MILLIS), Optional.of(folder()), BatchOrder.Consent.DEFAULT);
     }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.engine.governance.checkpoint;
 
+import computer.autonet.engine.sync.ProofSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.audit.CertifiedLogs;
@@ -70,7 +71,7 @@ final class CheckpointedNetwork {
 
     MeteredGateway gateway(SnapshotStore... sources) {
         var opened = new MeteredGateway(kernels, blobs);
-        opened.serveStates(new StateServer(List.of(sources))::answer);
+        opened.serveStates(new StateServer(List.of(sources), new ProofSource())::answer);
         return opened;
     }
 

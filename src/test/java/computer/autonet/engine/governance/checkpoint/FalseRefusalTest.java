@@ -1,5 +1,6 @@
 package computer.autonet.engine.governance.checkpoint;
 
+import computer.autonet.engine.sync.ProofSource;
 import static computer.autonet.engine.governance.checkpoint.CheckpointedNetwork.GUEST;
 import static computer.autonet.engine.governance.checkpoint.CheckpointedNetwork.PAYER;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -290,7 +291,7 @@ class FalseRefusalTest {
     void withACheckpointACollisionWaitsForTheNextOne(int checkpointsSince) {
         client.trustCheckpoint(network.grow(1).id());
         network.grow(checkpointsSince);
-        gateway.serveStates(new StateServer(List.of(network.disk))::answer);
+        gateway.serveStates(new StateServer(List.of(network.disk), new ProofSource())::answer);
         gateway.beforeNextSubmit = () -> {
             network.kernels.nowMillis++;
             rivalPays();

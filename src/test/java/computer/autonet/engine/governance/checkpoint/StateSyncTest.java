@@ -1,5 +1,6 @@
 package computer.autonet.engine.governance.checkpoint;
 
+import computer.autonet.engine.sync.ProofSource;
 import static computer.autonet.engine.governance.checkpoint.CheckpointedNetwork.LONG_HISTORY;
 import static computer.autonet.engine.governance.checkpoint.CheckpointedNetwork.PAYER;
 import static computer.autonet.engine.governance.checkpoint.CheckpointedNetwork.VALIDATORS;
@@ -158,7 +159,7 @@ class StateSyncTest {
 
     @Test
     void sync01ADownloadEndsAtOneCheckpointWhileTheSourceMovesOn() {
-        var server = new StateServer(List.of(network.disk));
+        var server = new StateServer(List.of(network.disk), new ProofSource());
         long began = committed(network.disk);
         MeteredGateway rowByRow = network.gateway();
         rowByRow.serveStates(request -> {
@@ -185,7 +186,7 @@ class StateSyncTest {
         bad.forEach((what, source) -> {
             var disk = new MemorySnapshot();
             assertThat(downloads(network.gateway(source), disk)).as(what).isFalse();
-            assertThat(new StateServer(List.of(disk))
+            assertThat(new StateServer(List.of(disk), new ProofSource())
                             .answer(GetCertifiedStateRequest.newBuilder()
                                     .setRowsAfter(ByteString.EMPTY)
                                     .build())

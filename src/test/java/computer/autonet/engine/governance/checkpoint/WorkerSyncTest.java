@@ -1,5 +1,6 @@
 package computer.autonet.engine.governance.checkpoint;
 
+import computer.autonet.engine.sync.ProofSource;
 import static computer.autonet.engine.governance.checkpoint.CheckpointedNetwork.GUEST;
 import static computer.autonet.engine.governance.checkpoint.CheckpointedNetwork.PAYER;
 import static computer.autonet.engine.governance.checkpoint.CheckpointedNetwork.VALIDATORS;
@@ -74,7 +75,7 @@ class WorkerSyncTest {
     @Test
     void sync06AProofWithAChangedByteIsRefusedAndTheNextSourceIsTried() {
         network.grow(2);
-        GetCertifiedStateResponse real = new StateServer(List.of(network.disk, network.disk))
+        GetCertifiedStateResponse real = new StateServer(List.of(network.disk, network.disk), new ProofSource())
                 .answer(GetCertifiedStateRequest.getDefaultInstance());
         ProcessState<?> certified = ValidatorsProof.decode(network.committee, Ids.bytes(real.getValidators()))
                 .state();
@@ -98,7 +99,7 @@ class WorkerSyncTest {
     @Test
     void sync06RowsOfTheOmittedTablesDoNotEnterTheProvenState() throws IOException {
         network.grow(2);
-        ByteString real = new StateServer(List.of(network.disk))
+        ByteString real = new StateServer(List.of(network.disk), new ProofSource())
                 .answer(GetCertifiedStateRequest.getDefaultInstance())
                 .getValidators();
         var full = StateSnapshot.parseFrom(
@@ -208,7 +209,7 @@ class WorkerSyncTest {
                 return process.equals(unchanged.id()) ? Optional.of(unchanged) : super.state(process);
             }
         };
-        hiding.serveStates(new StateServer(servesProofs ? List.of(network.disk) : List.of())::answer);
+        hiding.serveStates(new StateServer(servesProofs ? List.of(network.disk) : List.of(), new ProofSource())::answer);
 
         var worker = network.new Worker(hiding, old);
 

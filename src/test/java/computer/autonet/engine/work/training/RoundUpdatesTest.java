@@ -58,24 +58,8 @@ class RoundUpdatesTest {
                     .toList();
             var scaling = new ScalingTerms(new Optimization(0, 0, true), true, Optional.empty());
             var terms = new TaskTerms(
-                    town.project,
-                    1,
-                    1,
-                    id.hash(),
-                    Tables.empty(),
-                    0,
-                    TrainingPlan.standard(Town.MODEL, 1).toRecipe(),
-                    id,
-                    Optional.empty(),
-                    solvers,
-                    Tables.empty(),
-                    0,
-                    Law.WHOLE,
-                    3,
-                    PhaseTimes.each(1),
-                    Law.FIRST,
-                    Optional.of(new DataAssignment(
-                            id.hash(), id, Optional.empty(), Optional.of(scaling), Optional.empty())));
+                    town.project, 1, 1, id.hash(), Tables.empty(), 0, TrainingPlan.standard(Town.MODEL, 1).toRecipe(), id, Optional.empty(), solvers, Tables.empty(), 0, Law.WHOLE, 3, PhaseTimes.each(1), Law.FIRST, Optional.of(new DataAssignment(
+                            id.hash(), id, Optional.empty(), Optional.of(scaling), Optional.empty(), Optional.empty(), Optional.empty(), 0)), Optional.empty());
             return new LargeRound(
                     town,
                     new RoundUpdates(

@@ -63,7 +63,7 @@ class NewDataTest {
     void aModelWithoutConventionsKeepsItsReadingAndItsBytes() throws IOException {
         ColumnFixture flats = german();
         flats.model = new Preprocessing(
-                new TableInput(List.of(new NumericColumn("rent", 1, 2, false)), List.of()), flats.model.target());
+                new TableInput(List.of(new NumericColumn("rent", 1, 2, false, null, null)), List.of()), flats.model.target());
         assertThat(flats.model.toJson())
                 .hasToString(
                         ("{'input':{'type':'table','numeric':[{'column':'rent','mean':1.0,'scale':2.0,'missingFlag':false}],"

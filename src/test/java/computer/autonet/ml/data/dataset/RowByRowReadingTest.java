@@ -30,7 +30,7 @@ class RowByRowReadingTest {
     private static final ReadOptions OPTIONS = ReadOptions.DEFAULTS.withFileOptions(FileOptions.DEFAULTS.asRowByRow());
     private static final ClassTarget TARGET = new ClassTarget("y", List.of("0", "1"));
     private static final Preprocessing.TableInput INPUT =
-            new Preprocessing.TableInput(List.of(new Preprocessing.NumericColumn("a", 0, 1, false)), List.of());
+            new Preprocessing.TableInput(List.of(new Preprocessing.NumericColumn("a", 0, 1, false, null, null)), List.of());
 
     @TempDir
     Path folder;

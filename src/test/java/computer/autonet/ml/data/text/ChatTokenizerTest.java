@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.text;
 
+import computer.autonet.port.language.SamplingControls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -77,7 +78,7 @@ class ChatTokenizerTest {
                 var greedy = withConfig("{\"sampling_defaults\": {\"do_sample\": false, \"temperature\": 0.7}}");
                 var released = withConfig("{}")) {
             assertThat(tokenizer.samplingDefaults())
-                    .isEqualTo(new SamplingDefaults(Optional.of(0.7), Optional.empty()));
+                    .isEqualTo(new SamplingDefaults(Optional.of(0.7), Optional.empty(), SamplingControls.NONE));
             assertThat(greedy.samplingDefaults().temperature()).contains(0.0);
             assertThat(released.samplingDefaults().temperature()).isEmpty();
         }

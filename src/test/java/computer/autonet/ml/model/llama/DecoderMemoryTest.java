@@ -39,7 +39,7 @@ class DecoderMemoryTest {
     private static final List<String> ALL_LINEAR = List.of(LoraAdapter.ALL_LINEAR);
 
     private static DecoderMemory memory(DecoderShape shape, List<String> targets) {
-        return DecoderMemory.of(new LlamaConfig(shape, new float[0]), 0, targets);
+        return DecoderMemory.of(new LlamaConfig(shape, new float[0], StoredTensor.Encoding.BF16), 0, targets);
     }
 
     @Test

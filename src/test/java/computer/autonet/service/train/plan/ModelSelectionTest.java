@@ -92,8 +92,8 @@ class ModelSelectionTest {
 
     private SavedModel forSolversData(String model) {
         return InitialModel.design(
-                        new ModelDesigner.SampleData(LocalModels.PENGUINS, Optional.of("species"), Optional.empty()),
-                        new ModelDesigner.Choice(Optional.of(model), 0, Optional.empty(), 1),
+                        new ModelDesigner.SampleData(LocalModels.PENGUINS, Optional.of("species"), Optional.empty(), Optional.empty(), Optional.empty()),
+                        new ModelDesigner.Choice(Optional.of(model), 0, Optional.empty(), 1, List.of()),
                         printed::add)
                 .model();
     }
@@ -132,7 +132,7 @@ class ModelSelectionTest {
     @ParameterizedTest
     @CsvSource({"auto", "trees", "vision"})
     void aKeywordStillNamesALocalModelButNotDataOrAResult(String name) throws IOException {
-        var choice = new ModelDesigner.Choice(Optional.of(name), 0, Optional.empty(), 1);
+        var choice = new ModelDesigner.Choice(Optional.of(name), 0, Optional.empty(), 1, List.of());
         Path path = folder.resolve(name);
         Files.writeString(path, "x,y\n1,2\n");
         assertThat(LocalModelName.resolve(choice, folder)).isEqualTo(choice);

@@ -91,7 +91,7 @@ public record BountyWork(ParticipantContext context, TaskTerms terms) {
         context.tell(new WorkEvent.Sealed(
                 terms.round(), result.before().accuracy(), result.after().accuracy(), shares, unreadable, List.of()));
         Hash digest = EvidenceDigest.of(readable, List.of(predicted(result.before()), predicted(result.after())));
-        return new Vote(shares, without(readable, shares.keySet()), unreadable, List.of(), digest)
+        return new Vote(List.of(), List.of(), shares, List.of(), without(readable, shares.keySet()), unreadable, List.of(), Tables.empty(), digest, Optional.empty(), Tables.empty())
                 .with(RoundReport.of(
                                 model().schema().metric().label(),
                                 result.after().metric(),

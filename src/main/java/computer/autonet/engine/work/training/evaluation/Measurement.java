@@ -191,16 +191,7 @@ public final class Measurement implements TrainingSource.SeatVoter {
                     context.tell(new WorkEvent.Sealed(
                             terms.round(), found.baseAccuracy(), found.accuracy(), found.scores(), unreadable, forged));
                     return new Vote(
-                            unreadable(evidence, truths),
-                            found.odd().stream().map(proposers::get).toList(),
-                            found.scores(),
-                            found.unaveraged(),
-                            List.copyOf(rejected),
-                            unreadable,
-                            forged,
-                            seen.copied(found.scores().keySet()),
-                            found.evidence(),
-                            terms.takesReports() ? Optional.of(found.report()) : Optional.empty());
+                            unreadable(evidence, truths), found.odd().stream().map(proposers::get).toList(), found.scores(), found.unaveraged(), List.copyOf(rejected), unreadable, forged, seen.copied(found.scores().keySet()), found.evidence(), terms.takesReports() ? Optional.of(found.report()) : Optional.empty(), Tables.empty());
                 })
                 .thenApply(vote -> LossDigest.witnessed(vote, evidence, context.me(), sorted.losses()));
     }

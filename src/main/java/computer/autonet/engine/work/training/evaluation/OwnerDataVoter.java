@@ -1,5 +1,6 @@
 package computer.autonet.engine.work.training.evaluation;
 
+import java.util.Optional;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.engine.work.training.SharedResults;
 import computer.autonet.engine.work.training.replay.ShardReplay;
@@ -164,15 +165,7 @@ public final class OwnerDataVoter {
         context.tell(new WorkEvent.Sealed(
                 terms.round(), selection.before().accuracy(), after.accuracy(), scores, unreadable, forged));
         return new Vote(
-                        hidden.unreadable(),
-                        List.of(),
-                        scores,
-                        unaveraged,
-                        List.of(),
-                        unreadable,
-                        forged,
-                        Tables.empty(),
-                        evidence)
+                        hidden.unreadable(), List.of(), scores, unaveraged, List.of(), unreadable, forged, Tables.empty(), evidence, Optional.empty(), Tables.empty())
                 .with(RoundReport.of(
                                 Recipes.model(terms.recipe()).schema().metric().label(),
                                 after.metric(),

@@ -122,10 +122,6 @@ public record Preprocessing(
             this(column, mean, scale, missingFlag, adjustment, cycles, null);
         }
 
-        public NumericColumn(String column, double mean, double scale, boolean missingFlag) {
-            this(column, mean, scale, missingFlag, null, null);
-        }
-
         /** Ranks need no clipping. */
         NumericColumn withRanks(RankScale other) {
             var unclipped =

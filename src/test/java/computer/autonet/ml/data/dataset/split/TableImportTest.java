@@ -156,7 +156,7 @@ public class TableImportTest {
                 "id,X,colour,same,y\n" + "1,1,red,k,b\n2,5,blue,k,a\n3,NA,red,k,a\n4,99,pink,k,\n".repeat(5),
                 ReadOptions.labelled("y"));
         assertThat(learned.input().columns()).containsExactly("x", "colour");
-        assertThat(((TableInput) learned.input()).numeric()).containsExactly(new NumericColumn("x", 3, 2, true));
+        assertThat(((TableInput) learned.input()).numeric()).containsExactly(new NumericColumn("x", 3, 2, true, null, null));
         assertThat(learned.labels()).containsExactly("a", "b");
 
         List<InputBatch> batches = new ArrayList<>();
