@@ -599,7 +599,8 @@ class ArchitectureTest {
     static final ArchRule evaluation = only("ml.evaluation", "port", ROOT + "ml.data", ROOT + "protocol.learning");
 
     @ArchTest
-    static final ArchRule report = only("ml.report", "port", "base", ROOT + "ml.data", ROOT + "ml.folder", ROOT + "ml.evaluation");
+    static final ArchRule report =
+            only("ml.report", "port", "base", ROOT + "ml.data", ROOT + "ml.folder", ROOT + "ml.evaluation");
 
     @ArchTest
     static final ArchRule grammar = only("ml.grammar", "port", "com.fasterxml.jackson");

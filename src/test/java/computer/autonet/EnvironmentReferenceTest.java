@@ -27,7 +27,8 @@ class EnvironmentReferenceTest {
                 .filteredOn(name -> Set.of(EnvironmentReads.TESTS).equals(readers.get(name)))
                 .as("only tests read these: move them to the last section of %s", EnvironmentReference.LIST)
                 .isEmpty();
-        GeneratedPage.check(Path.of("docs/reference/environment.md"), reference.page(readers), EnvironmentReferenceTest.class);
+        GeneratedPage.check(
+                Path.of("docs/reference/environment.md"), reference.page(readers), EnvironmentReferenceTest.class);
     }
 
     @Test

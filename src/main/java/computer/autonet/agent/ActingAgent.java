@@ -8,8 +8,8 @@ import computer.autonet.protocol.autoid.IdStatus;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.IdLookup;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.output.Report;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@ package computer.autonet.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.service.train.record.ModelVerification;
 import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.record.ModelVerification;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.ProjectClosing;
 import computer.autonet.terminal.Session;

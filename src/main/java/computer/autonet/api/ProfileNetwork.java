@@ -6,9 +6,9 @@ import computer.autonet.support.Activity;
 import computer.autonet.support.ProgressScope;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GrpcConnector;
-import computer.autonet.terminal.profile.ProfileStore;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SessionSource;
+import computer.autonet.terminal.profile.ProfileStore;
 import java.util.function.Consumer;
 
 /** The network of a saved profile, which is read again for each connection. */

@@ -1,6 +1,5 @@
 package computer.autonet.client;
 
-import computer.autonet.client.court.CourtDockets;
 import com.google.protobuf.Message;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
@@ -10,6 +9,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.court.CourtDockets;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KindCodec;

@@ -1,11 +1,5 @@
 package computer.autonet.terminal;
 
-import computer.autonet.terminal.profile.SavedCheckpoint;
-import computer.autonet.terminal.profile.ProfileStore;
-import computer.autonet.terminal.profile.ProfilePins;
-import computer.autonet.terminal.profile.ProfileOption;
-import computer.autonet.terminal.profile.ProfileConnection;
-import computer.autonet.terminal.profile.Profile;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Kind;
@@ -19,7 +13,13 @@ import computer.autonet.client.Witness;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.support.net.Egress;
+import computer.autonet.terminal.profile.Profile;
+import computer.autonet.terminal.profile.ProfileConnection;
 import computer.autonet.terminal.profile.ProfileConnection.Link;
+import computer.autonet.terminal.profile.ProfileOption;
+import computer.autonet.terminal.profile.ProfilePins;
+import computer.autonet.terminal.profile.ProfileStore;
+import computer.autonet.terminal.profile.SavedCheckpoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

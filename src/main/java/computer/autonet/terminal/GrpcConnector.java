@@ -1,6 +1,5 @@
 package computer.autonet.terminal;
 
-import computer.autonet.terminal.profile.ProfileConnection;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.RemoteGateway;
@@ -9,6 +8,7 @@ import computer.autonet.client.Witness;
 import computer.autonet.support.net.ConnectionProblem;
 import computer.autonet.support.net.Egress;
 import computer.autonet.support.net.HttpProxy;
+import computer.autonet.terminal.profile.ProfileConnection;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

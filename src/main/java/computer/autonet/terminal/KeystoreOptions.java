@@ -1,12 +1,12 @@
 package computer.autonet.terminal;
 
-import computer.autonet.terminal.profile.ProfileOption;
-import computer.autonet.terminal.profile.Profile;
 import computer.autonet.base.Hash;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.program.ProgramState;
+import computer.autonet.terminal.profile.Profile;
+import computer.autonet.terminal.profile.ProfileOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

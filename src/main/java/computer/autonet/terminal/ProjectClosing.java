@@ -1,7 +1,5 @@
 package computer.autonet.terminal;
 
-import computer.autonet.terminal.output.Reports;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Risk;
@@ -10,6 +8,8 @@ import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.terminal.output.Report;
+import computer.autonet.terminal.output.Reports;
 import java.util.Optional;
 
 /** Cancels a project for the command line, the library and agents (PROJ-34). */

@@ -1,6 +1,5 @@
 package computer.autonet.terminal;
 
-import computer.autonet.terminal.output.Report;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -10,6 +9,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.project.ProjectStaffing;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.terminal.output.Report;
 import java.util.List;
 
 /** Describes how far a project has come. */

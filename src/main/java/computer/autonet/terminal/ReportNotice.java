@@ -1,18 +1,18 @@
 package computer.autonet.terminal;
 
-import computer.autonet.terminal.output.Report;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.court.JuryDuty;
-import computer.autonet.client.court.ProjectReports;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Risk;
+import computer.autonet.client.court.JuryDuty;
+import computer.autonet.client.court.ProjectReports;
 import computer.autonet.protocol.court.ReportTrial;
 import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.trial.TrialState;
+import computer.autonet.terminal.output.Report;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;

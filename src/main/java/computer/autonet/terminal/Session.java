@@ -1,7 +1,5 @@
 package computer.autonet.terminal;
 
-import computer.autonet.terminal.output.Report;
-import computer.autonet.terminal.profile.ProfilePins;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
@@ -38,6 +36,8 @@ import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.support.net.ConnectionProblem;
+import computer.autonet.terminal.output.Report;
+import computer.autonet.terminal.profile.ProfilePins;
 import computer.autonet.v1.GetNetworkRequest;
 import computer.autonet.v1.ReadEntriesRequest;
 import io.grpc.StatusRuntimeException;

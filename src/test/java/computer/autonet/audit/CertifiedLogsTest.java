@@ -117,7 +117,12 @@ class CertifiedLogsTest {
                 guardian,
                 constitution,
                 new ConstitutionCommand.ProposeAmendment(
-                        "Dearer", "work", "", Tables.copyOf(Map.of("solver-stake", 60_000_000L)), Optional.empty(), Optional.empty()));
+                        "Dearer",
+                        "work",
+                        "",
+                        Tables.copyOf(Map.of("solver-stake", 60_000_000L)),
+                        Optional.empty(),
+                        Optional.empty()));
         network.submit(guardian, constitution, new ConstitutionCommand.GiveOpinion(1, true, ""));
     }
 
@@ -437,7 +442,8 @@ class CertifiedLogsTest {
     /** A host invents a payment: the rules accept it, and no log has sent it. */
     @Test
     void cert09AMessageThatNobodySentIsFound() {
-        var gift = new Payload.Ask(new AccountCommand.Credit(owner.hash(), Amount.ofTokens(1_000_000), Asset.ATN, Optional.empty()));
+        var gift = new Payload.Ask(
+                new AccountCommand.Credit(owner.hash(), Amount.ofTokens(1_000_000), Asset.ATN, Optional.empty()));
         ProcessId nobody = ProcessId.owned(Kind.ACCOUNT, network.genesis.networkId(), Hash.digest("nobody"));
         List<SealedEntry> log = network.log(owner);
         SealedEntry last = log.get(log.size() - 1);

@@ -1,6 +1,5 @@
 package computer.autonet.audit;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,7 +46,12 @@ class LawInExportsTest {
                 owner,
                 constitution,
                 new ConstitutionCommand.ProposeAmendment(
-                        "Dearer", "work", "", Tables.copyOf(Map.of("solver-stake", 60_000_000L)), Optional.empty(), Optional.empty()));
+                        "Dearer",
+                        "work",
+                        "",
+                        Tables.copyOf(Map.of("solver-stake", 60_000_000L)),
+                        Optional.empty(),
+                        Optional.empty()));
         network.submit(owner, constitution, new ConstitutionCommand.GiveOpinion(amendment, true, ""));
         network.nowMillis += network.genesis.law().get(Parameter.ENACTMENT_NOTICE);
         network.submit(
@@ -115,7 +120,8 @@ class LawInExportsTest {
         network.submit(
                 owner,
                 constitution,
-                new ConstitutionCommand.ProposeAmendment("Clarity", "Say it.", "", Tables.empty(), Optional.empty(), Optional.empty()));
+                new ConstitutionCommand.ProposeAmendment(
+                        "Clarity", "Say it.", "", Tables.empty(), Optional.empty(), Optional.empty()));
         network.submit(owner, constitution, new ConstitutionCommand.GiveOpinion(1, false, ""));
         var slow = new RelayedLogs(network) {
             private boolean changed;

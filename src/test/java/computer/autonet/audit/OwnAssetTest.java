@@ -38,7 +38,16 @@ class OwnAssetTest {
     /** Signs the founding of an organisation in which ada decides alone. */
     private ProcessId found() {
         var charter = new Charter(
-                new Electorate.Named(), new Procedure.Signatures(1, DAY), 0, 0, Tables.empty(), DAY, Optional.empty(), List.of(), List.of(), Optional.empty());
+                new Electorate.Named(),
+                new Procedure.Signatures(1, DAY),
+                0,
+                0,
+                Tables.empty(),
+                DAY,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty());
         Identity founder = ada.identity();
         var founding = new DaoCommand.Found(founder, "mint", "", charter, List.of(founder), ALL, Optional.empty());
         return network.submit(ada, network.account(ada), new AccountCommand.Create(founding))

@@ -290,8 +290,8 @@ class ProgramsTest {
                 network.nowMillis,
                 Hash.digest("entry"),
                 1,
-                new Payload.Ask(
-                        new ProgramRequest.Deliver(new Post(program.hash(), Bytes.EMPTY, List.of(), Bytes.EMPTY, Optional.empty(), Optional.empty()))));
+                new Payload.Ask(new ProgramRequest.Deliver(new Post(
+                        program.hash(), Bytes.EMPTY, List.of(), Bytes.EMPTY, Optional.empty(), Optional.empty()))));
         assertThat(network.handle(program, letter)).isInstanceOf(Outcome.Early.class);
         network.settle();
         assertThat(state(program).answered()).isEqualTo(1_001);
@@ -526,7 +526,13 @@ class ProgramsTest {
     }
 
     private void pay(ProcessId program, String atn, String action) {
-        var post = new Post(program.hash(), Bytes.EMPTY, List.of(new Tag("Action", action)), Bytes.EMPTY, Optional.empty(), Optional.empty());
+        var post = new Post(
+                program.hash(),
+                Bytes.EMPTY,
+                List.of(new Tag("Action", action)),
+                Bytes.EMPTY,
+                Optional.empty(),
+                Optional.empty());
         network.submit(
                 ALICE,
                 network.account(ALICE),

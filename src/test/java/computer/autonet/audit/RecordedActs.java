@@ -207,7 +207,8 @@ final class RecordedActs {
         network.submit(
                 owner,
                 constitution,
-                new ConstitutionCommand.ProposeAmendment("Clarity", "Say what you mean.", "", Tables.empty(), Optional.empty(), Optional.empty()));
+                new ConstitutionCommand.ProposeAmendment(
+                        "Clarity", "Say what you mean.", "", Tables.empty(), Optional.empty(), Optional.empty()));
         network.submit(owner, constitution, new ConstitutionCommand.GiveOpinion(1, true, "It helps."));
         network.settle();
         return network;

@@ -1,7 +1,5 @@
 package computer.autonet.client;
 
-import computer.autonet.client.encryption.SignedKeys;
-import computer.autonet.client.encryption.Readers;
 import static computer.autonet.client.ShownOffer.sign;
 import static computer.autonet.testkit.People.ALICE;
 import static computer.autonet.testkit.People.BOB;
@@ -13,6 +11,8 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.encryption.Readers;
+import computer.autonet.client.encryption.SignedKeys;
 import computer.autonet.codec.Ids;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.KeyProof;

@@ -43,13 +43,13 @@ import computer.autonet.protocol.process.Receipts;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.TimeMark;
 import computer.autonet.protocol.program.ProgramEvent;
-import computer.autonet.protocol.project.bounty.BountyLedger;
 import computer.autonet.protocol.project.DeclaredModel;
 import computer.autonet.protocol.project.Lineup;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectAccess;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.TaskProposers;
+import computer.autonet.protocol.project.bounty.BountyLedger;
 import computer.autonet.protocol.proposal.ProposalReview;
 import computer.autonet.protocol.task.BestRound;
 import computer.autonet.protocol.task.BountyFit;
@@ -350,7 +350,8 @@ class GoldenJournalTest {
                 ProcessId.owned(Kind.ACCOUNT, network, alice.identity().address());
         ProcessId other = ProcessId.owned(Kind.ACCOUNT, network, Hash.digest("bob"));
         var transfer = new AccountCommand.Transfer(Hash.digest("bob"), Amount.parseTokens("12.5"));
-        var credit = new AccountCommand.Credit(Hash.digest("bob"), Amount.parseTokens("12.5"), Asset.ATN, Optional.empty());
+        var credit =
+                new AccountCommand.Credit(Hash.digest("bob"), Amount.parseTokens("12.5"), Asset.ATN, Optional.empty());
         var refusal = new Refusal(Code.FULL, "no room", "send it elsewhere");
         var message = MessageCodec.sign(alice, network, account, transfer, 1, 1_800_000_060_000L);
         Input signed = ((MessageCodec.Accepted) MessageCodec.parse(message.raw(), network)).input();
@@ -420,7 +421,15 @@ class GoldenJournalTest {
                 Tables.with(Tables.empty(), other, 1L),
                 Tables.with(Tables.empty(), other, 2L),
                 new AccountState(
-                        Optional.of(alice.identity().address()), Amount.parseTokens("87.5"), Tables.empty(), 0, Tables.empty(), 1, Tables.empty(), Tables.empty(), List.of()));
+                        Optional.of(alice.identity().address()),
+                        Amount.parseTokens("87.5"),
+                        Tables.empty(),
+                        0,
+                        Tables.empty(),
+                        1,
+                        Tables.empty(),
+                        Tables.empty(),
+                        List.of()));
         Bytes snapshot = OutboxCodec.encode(state, outbox);
         assertThat(OutboxCodec.decode(account, snapshot)).isEqualTo(new OutboxCodec.Snapshot(state, outbox));
         lines.put("HostSnapshot", hex(snapshot.toArray()));

@@ -183,7 +183,15 @@ class HashesByHandTest {
     @Test
     void proc16AStateRootIsTheHashOfTheRestAndOfTheTablesRoots() {
         var account = new AccountState(
-                Optional.of(ALICE.address()), new Amount(BigInteger.valueOf(75)), Tables.empty(), 0, Tables.empty(), 1, Tables.with(Tables.empty(), new Asset(Hash.digest("gold")), new Amount(BigInteger.valueOf(5))), Tables.empty(), List.of());
+                Optional.of(ALICE.address()),
+                new Amount(BigInteger.valueOf(75)),
+                Tables.empty(),
+                0,
+                Tables.empty(),
+                1,
+                Tables.with(Tables.empty(), new Asset(Hash.digest("gold")), new Amount(BigInteger.valueOf(5))),
+                Tables.empty(),
+                List.of());
         var state = new ProcessState<>(
                 ACCOUNT,
                 Law.FIRST,

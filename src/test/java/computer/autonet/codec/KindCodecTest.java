@@ -85,7 +85,18 @@ class KindCodecTest {
         var scores = new TreeMap<Identity, Long>();
         scores.put(ALICE, 10_000L);
         scores.put(BOB, 0L);
-        var vote = new Vote(List.of(), List.of(), scores, List.of(), List.of(), List.of(), List.of(), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty());
+        var vote = new Vote(
+                List.of(),
+                List.of(),
+                scores,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                Hash.digest("evidence"),
+                Optional.empty(),
+                Tables.empty());
         var command = new TaskCommand.OpenVote(vote, Hash.digest("salt"));
         Optional<?> back = KindCodec.of(Kind.TASK).command("OpenVote", KindCodec.body(command));
         assertThat(back).hasValueSatisfying(c -> assertThat(c).isEqualTo(command));
@@ -150,7 +161,15 @@ class KindCodecTest {
         var account = (AccountState) state.domain();
         for (var wrong : List.of(Map.of(Asset.ATN, Amount.ofTokens(1)), Map.of(GOLD, Amount.ZERO))) {
             assertThatThrownBy(() -> new AccountState(
-                            account.owner(), account.balance(), account.locks(), 0, account.mandates(), 1, new TreeMap<>(wrong), Tables.empty(), List.of()))
+                            account.owner(),
+                            account.balance(),
+                            account.locks(),
+                            0,
+                            account.mandates(),
+                            1,
+                            new TreeMap<>(wrong),
+                            Tables.empty(),
+                            List.of()))
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }

@@ -1,6 +1,5 @@
 package computer.autonet.codec;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +21,7 @@ import computer.autonet.protocol.process.Owed;
 import computer.autonet.protocol.process.Payload;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.process.Receipts;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;

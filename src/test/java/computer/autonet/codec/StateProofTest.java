@@ -38,7 +38,15 @@ class StateProofTest {
 
     private static ProcessState<AccountState> state(SortedMap<Identity, Long> nonces, SortedMap<Asset, Amount> assets) {
         var domain = new AccountState(
-                Optional.empty(), Amount.ofTokens(3), Tables.empty(), 0, Tables.empty(), 1, assets, Tables.empty(), List.of());
+                Optional.empty(),
+                Amount.ofTokens(3),
+                Tables.empty(),
+                0,
+                Tables.empty(),
+                1,
+                assets,
+                Tables.empty(),
+                List.of());
         return new ProcessState<>(
                 ACCOUNT,
                 Law.FIRST,

@@ -11,20 +11,20 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
-import computer.autonet.protocol.project.check.CheckStep;
 import computer.autonet.protocol.project.Escrow;
 import computer.autonet.protocol.project.Invitation;
 import computer.autonet.protocol.project.MemberKey;
-import computer.autonet.protocol.project.check.PanelVerdict;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Proposal;
 import computer.autonet.protocol.project.Recipe;
-import computer.autonet.protocol.project.check.RoundChecks;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.project.check.CheckStep;
+import computer.autonet.protocol.project.check.PanelVerdict;
+import computer.autonet.protocol.project.check.RoundChecks;
 import computer.autonet.protocol.project.check.UpdateCheck;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Seat;
@@ -98,13 +98,58 @@ class StateSizeTest {
                 Optional.of(seated),
                 parties("aggregator", 64));
         var result = new TaskResult(
-                List.copyOf(truths.keySet()), updates, solvers, List.of(), List.of(), List.of(), List.of(), shares, shares, shares, seats, seats, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+                List.copyOf(truths.keySet()),
+                updates,
+                solvers,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                shares,
+                shares,
+                shares,
+                seats,
+                seats,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
         // A solver stands twice in a summary at most: accepted, and not averaged.
         ProjectState state = new ProjectState.Founded(
-                solvers.get(0), terms, new Escrow(Amount.ZERO, 1, 0), Tables.empty(), Tables.empty(), List.of(), 1, 0, 0, new Stage.Averaging(running, result), List.of(), List.of(), Collections.nCopies(ProjectState.Founded.MAX_TRUTHS, BLOB), Optional.empty(), Optional.empty(), Optional.empty(), false, Optional.empty(), Optional.empty());
+                solvers.get(0),
+                terms,
+                new Escrow(Amount.ZERO, 1, 0),
+                Tables.empty(),
+                Tables.empty(),
+                List.of(),
+                1,
+                0,
+                0,
+                new Stage.Averaging(running, result),
+                List.of(),
+                List.of(),
+                Collections.nCopies(ProjectState.Founded.MAX_TRUTHS, BLOB),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                Optional.empty());
         for (int round = 1; round <= ProjectTerms.MAX_ROUNDS; round++) {
             var summary = new RoundSummary(
-                    round, 1, Hash.digest("r" + round), Optional.of(TASK), Optional.empty(), Optional.of(BLOB), solvers, solvers, List.of(), coordinators, List.of(), Amount.ofTokens(100), Optional.empty());
+                    round,
+                    1,
+                    Hash.digest("r" + round),
+                    Optional.of(TASK),
+                    Optional.empty(),
+                    Optional.of(BLOB),
+                    solvers,
+                    solvers,
+                    List.of(),
+                    coordinators,
+                    List.of(),
+                    Amount.ofTokens(100),
+                    Optional.empty());
             state = new ProjectEvent.AttemptEnded(summary, List.of()).evolve(state);
         }
         var founded = (ProjectState.Founded) state;

@@ -57,7 +57,17 @@ class StrictDecodingTest {
     @Test
     void aForeignFieldIsRefusedAtEveryDepth() throws InvalidProtocolBufferException {
         var vote = new Vote(
-                List.of(), List.of(), Tables.with(Tables.empty(), ALICE, 7L), List.of(), List.of(), List.of(), List.of(), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty());
+                List.of(),
+                List.of(),
+                Tables.with(Tables.empty(), ALICE, 7L),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                Hash.digest("evidence"),
+                Optional.empty(),
+                Tables.empty());
         var inPair = computer.autonet.v1.TaskCommand.OpenVote.newBuilder()
                 .mergeFrom(KindCodec.body(new TaskCommand.OpenVote(vote, Hash.digest("s")))
                         .toArray());

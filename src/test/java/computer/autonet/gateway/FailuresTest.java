@@ -360,7 +360,25 @@ class FailuresTest {
     private static ProcessId project(BlobId latest) {
         ProcessId id = new ProcessId(Kind.PROJECT, latest.hash());
         var founded = new ProjectState.Founded(
-                new Identity(Hash.digest("owner")), Settlers.terms("published"), new Escrow(Amount.ZERO, 1, 0), Tables.empty(), Tables.empty(), List.of(), 3, 1, 0, Stage.Gathering.MEMBERS, List.of(), List.of(BlobId.of(new byte[] {7}), latest), List.of(), Optional.empty(), Optional.empty(), Optional.empty(), false, Optional.empty(), Optional.empty());
+                new Identity(Hash.digest("owner")),
+                Settlers.terms("published"),
+                new Escrow(Amount.ZERO, 1, 0),
+                Tables.empty(),
+                Tables.empty(),
+                List.of(),
+                3,
+                1,
+                0,
+                Stage.Gathering.MEMBERS,
+                List.of(),
+                List.of(BlobId.of(new byte[] {7}), latest),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                Optional.empty());
         var state = new ProcessState<>(
                 id, Law.FIRST, 9, 1, 1, id.hash(), Nonces.NONE, Receipts.NONE, Tables.empty(), Tables.empty(), founded);
         LOG.query = asked -> CompletableFuture.completedFuture(ProcessView.of(state, Question.STATE));

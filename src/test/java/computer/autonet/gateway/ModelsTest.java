@@ -33,11 +33,13 @@ class ModelsTest {
     /** Four rounds, of which the last has the lowest loss and is withdrawn. */
     private static ProjectState running(Optional<BestRound> term) {
         var blob = new BlobId(HASH);
-        var data = new OwnerData(List.of(blob), blob, Optional.empty(), false, true, Optional.empty(), Optional.empty()).with(ScalingTerms.NONE.with(term));
+        var data = new OwnerData(List.of(blob), blob, Optional.empty(), false, true, Optional.empty(), Optional.empty())
+                .with(ScalingTerms.NONE.with(term));
         var recipe = new Recipe("mlp", 8, 8, 10, 1, 96, 32, 1_200, 8);
         var terms = ProjectTerms.withOwnerData(
                 "ranked", recipe, blob, 4, Amount.ZERO, 3, 3, 3, PhaseTimes.each(1_000), 0, data);
-        var created = new ProjectEvent.Founded(new Identity(HASH), terms, Amount.ZERO, false, false, 0).evolve(new Unfounded());
+        var created = new ProjectEvent.Founded(new Identity(HASH), terms, Amount.ZERO, false, false, 0)
+                .evolve(new Unfounded());
         var state = ((ProjectState) KindCodec.of(Kind.PROJECT).stateToProto(created)).toBuilder();
         for (int loss : List.of(5, 3, 7, 1)) {
             state.getFoundedBuilder()

@@ -1,6 +1,5 @@
 package computer.autonet.lies;
 
-import computer.autonet.protocol.storage.Zones;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import computer.autonet.app.bench.sim.SimulatedGateway;
@@ -29,6 +28,7 @@ import computer.autonet.protocol.storage.Manifest;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.protocol.storage.ShardTree;
 import computer.autonet.protocol.storage.StripeCode;
+import computer.autonet.protocol.storage.Zones;
 import computer.autonet.protocol.task.TaskCommand;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.service.local.IndexedFeed;
@@ -322,7 +322,14 @@ final class MockGateway extends SimulatedGateway {
                 .toList();
         return SpreadBlob.newBuilder()
                 .setId(Ids.bytes(id.hash()))
-                .setRoot(Ids.bytes(new Manifest(id, new Layout(content.length, policy).size(), new Layout(content.length, policy), shards, List.of(), Zones.ANY).root()))
+                .setRoot(Ids.bytes(new Manifest(
+                                id,
+                                new Layout(content.length, policy).size(),
+                                new Layout(content.length, policy),
+                                shards,
+                                List.of(),
+                                Zones.ANY)
+                        .root()))
                 .setSize(content.length)
                 .setStored(content.length)
                 .setData(policy.data())

@@ -1,6 +1,5 @@
 package computer.autonet.terminal;
 
-import computer.autonet.terminal.profile.Profile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.support.net.ConnectionProblem;
+import computer.autonet.terminal.profile.Profile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateExpiredException;

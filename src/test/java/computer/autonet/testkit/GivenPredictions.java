@@ -1,11 +1,11 @@
 package computer.autonet.testkit;
 
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.folder.RecordVersion;
 import computer.autonet.ml.evaluation.ClassificationMetrics;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.evaluation.PermutationImportance;
 import computer.autonet.ml.evaluation.RegressionMetrics;
+import computer.autonet.ml.folder.RecordVersion;
 import computer.autonet.ml.report.ModelEvaluation;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;

@@ -3,10 +3,10 @@ package computer.autonet.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.folder.ModelCard;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.hub.PretrainedDecoder;
-import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.llama.LlamaDecoder;

@@ -1,6 +1,5 @@
 package computer.autonet.testkit;
 
-import java.util.Optional;
 import computer.autonet.adapter.blob.ReadBlobs;
 import computer.autonet.adapter.blob.RecordFolder;
 import computer.autonet.adapter.blob.ShardFolder;
@@ -26,6 +25,7 @@ import java.net.ConnectException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -38,8 +38,12 @@ public record LoneStorage(Overlay overlay, BlobAccess access, KeptShards shards)
     public static LoneStorage start(
             ActorSystem<?> system, Path folder, Blobs blobs, Hash network, ProcessAccess processes, InstantSource clock)
             throws IOException {
-        var self =
-                new Self(Ed25519Key.ofSeed(Hash.digest("lone").toArray()), network, new HostPort("127.0.0.1", 0), "", Optional.empty());
+        var self = new Self(
+                Ed25519Key.ofSeed(Hash.digest("lone").toArray()),
+                network,
+                new HostPort("127.0.0.1", 0),
+                "",
+                Optional.empty());
         Overlay overlay = Overlay.start(
                 system,
                 "overlay",

@@ -1,8 +1,8 @@
 package computer.autonet.testkit;
 
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.court.JuryDuty;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.court.JuryDuty;
 import computer.autonet.client.court.ProjectReports;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.trial.TrialState;

@@ -2,9 +2,9 @@ package computer.autonet.testkit;
 
 import computer.autonet.app.demo.TinyTask;
 import computer.autonet.ml.data.dataset.ImportedData;
-import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.ml.data.tasks.TaskImporter;
 import computer.autonet.ml.data.tasks.TaskSplit;
+import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.ml.model.llama.grpo.GrpoSettings;
 import computer.autonet.port.environment.Environment;
 import computer.autonet.port.environment.EnvironmentProgram;

@@ -76,7 +76,8 @@ class ToyFamilyTest {
     }
 
     private static String chosenFamily(Optional<String> name) {
-        var sample = new ModelDesigner.SampleData(PENGUINS, Optional.of("species"), Optional.empty(), Optional.empty(), Optional.empty());
+        var sample = new ModelDesigner.SampleData(
+                PENGUINS, Optional.of("species"), Optional.empty(), Optional.empty(), Optional.empty());
         var choice = new ModelDesigner.Choice(name, 0, Optional.empty(), 1, List.of());
         return InitialModel.design(sample, choice, line -> {})
                 .model()

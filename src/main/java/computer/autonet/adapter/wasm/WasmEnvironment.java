@@ -88,7 +88,8 @@ final class WasmEnvironment implements Environment {
     public Description describe() {
         Reply reply = call(List.of(new Tag("Action", "Describe")), "", TASK_GAS);
         if (!reply.fault().isEmpty()) {
-            throw new EnvironmentException("the environment is incomplete: " + reply.fault(), "see docs/models/self-play.md");
+            throw new EnvironmentException(
+                    "the environment is incomplete: " + reply.fault(), "see docs/models/self-play.md");
         }
         JsonNode chat = reply.output().path("Chat");
         return new Description(

@@ -1,9 +1,9 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.federation.FederatedLearner;
 import computer.autonet.ml.federation.SingleMemberSums;
 import computer.autonet.ml.federation.StudyResult;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.federation.FederationTerms;
 import computer.autonet.service.node.SiblingJvm;

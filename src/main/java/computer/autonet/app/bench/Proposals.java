@@ -122,7 +122,16 @@ final class Proposals implements Benchmark {
             throws InterruptedException {
         long day = Duration.ofDays(1).toMillis();
         var charter = new Charter(
-                new Electorate.Named(), new Procedure.Signatures(1, day), 0, 0, Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(1)), day, Optional.empty(), List.of(), List.of(), Optional.empty());
+                new Electorate.Named(),
+                new Procedure.Signatures(1, day),
+                0,
+                0,
+                Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(1)),
+                day,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty());
         ProcessId dao = node.client()
                 .submit(
                         founder,

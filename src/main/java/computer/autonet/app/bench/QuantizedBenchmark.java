@@ -3,8 +3,8 @@ package computer.autonet.app.bench;
 import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.data.text.ChatTokenizer;
+import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.port.training.Quantization;
 import java.io.IOException;
 import java.nio.file.Path;

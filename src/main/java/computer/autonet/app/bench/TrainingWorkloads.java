@@ -2,8 +2,8 @@ package computer.autonet.app.bench;
 
 import computer.autonet.ml.model.bert.BertFamily;
 import computer.autonet.ml.model.bert.EncoderShape;
-import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;

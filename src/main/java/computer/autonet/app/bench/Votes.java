@@ -82,7 +82,12 @@ final class Votes implements Benchmark {
             send(
                     node.api(),
                     keys.length,
-                    i -> sign(founder, network, dao, new DaoCommand.Register(keys[i].identity(), Optional.empty()), i + 1));
+                    i -> sign(
+                            founder,
+                            network,
+                            dao,
+                            new DaoCommand.Register(keys[i].identity(), Optional.empty()),
+                            i + 1));
             ProcessId proposal = node.client()
                     .submit(
                             founder,
@@ -120,7 +125,16 @@ final class Votes implements Benchmark {
     private static ProcessId found(Node node, Ed25519Key founder, Hash network) {
         long day = Duration.ofDays(1).toMillis();
         var charter = new Charter(
-                new Electorate.People(List.of(founder.identity())), new Procedure.Vote(0, day, 0, 500_000, 500_001, true, false), 0, 0, Tables.empty(), day, Optional.empty(), List.of(), List.of(), Optional.empty());
+                new Electorate.People(List.of(founder.identity())),
+                new Procedure.Vote(0, day, 0, 500_000, 500_001, true, false),
+                0,
+                0,
+                Tables.empty(),
+                day,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty());
         return node.client()
                 .submit(
                         founder,

@@ -116,7 +116,16 @@ final class Citizens {
 
     static Charter charter(Electorate electorate, Procedure procedure) {
         return new Charter(
-                electorate, procedure, 1_000, 1_000, Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(100)), 86_400_000, Optional.empty(), List.of(), List.of(), Optional.empty());
+                electorate,
+                procedure,
+                1_000,
+                1_000,
+                Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(100)),
+                86_400_000,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty());
     }
 
     ProposalState state(ProcessId proposal) {

@@ -1,5 +1,6 @@
 package computer.autonet.app.demo;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -7,7 +8,6 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.protocol.crypto.Ed25519Key;

@@ -1,6 +1,5 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.protocol.proposal.Remark;
 import computer.autonet.audit.AuditReport;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;
@@ -33,6 +32,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.proposal.ProposalCommand;
 import computer.autonet.protocol.proposal.ProposalState;
+import computer.autonet.protocol.proposal.Remark;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.node.NodeConfig;
 import computer.autonet.terminal.GatewayLogSource;
@@ -181,7 +181,12 @@ final class GovernanceDemo {
                 "ann",
                 people.constitution(),
                 new ConstitutionCommand.ProposeAmendment(
-                        "Governor", "The assembly may change the law.", "", Tables.empty(), Optional.of(dao), Optional.empty()));
+                        "Governor",
+                        "The assembly may change the law.",
+                        "",
+                        Tables.empty(),
+                        Optional.of(dao),
+                        Optional.empty()));
         people.act("ann", people.constitution(), new ConstitutionCommand.GiveOpinion(1, true, ""));
         people.say("    the guardians let it change the protocol parameters");
         return dao;

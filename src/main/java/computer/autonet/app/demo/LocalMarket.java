@@ -115,7 +115,18 @@ public final class LocalMarket implements AutoCloseable {
                 client,
                 owner,
                 new MarketTerms(
-                        project, court, Law.WHOLE / 5, owner.identity().address(), Optional.empty(), Amount.ZERO, answerTime.toMillis(), window.toMillis(), Optional.empty(), false, List.of(), Optional.empty()));
+                        project,
+                        court,
+                        Law.WHOLE / 5,
+                        owner.identity().address(),
+                        Optional.empty(),
+                        Amount.ZERO,
+                        answerTime.toMillis(),
+                        window.toMillis(),
+                        Optional.empty(),
+                        false,
+                        List.of(),
+                        Optional.empty()));
     }
 
     /** The keys owner, buyer, provider and rival have money. */

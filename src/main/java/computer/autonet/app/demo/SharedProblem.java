@@ -1,6 +1,5 @@
 package computer.autonet.app.demo;
 
-import java.util.Optional;
 import static computer.autonet.app.demo.Citizens.PATIENCE_MILLIS;
 
 import computer.autonet.base.Amount;
@@ -25,6 +24,7 @@ import computer.autonet.protocol.problem.Work;
 import computer.autonet.protocol.proposal.ProposalState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +84,13 @@ final class SharedProblem {
         List<Piece> pieces = new ArrayList<>();
         for (int part = 0; part < PARTS; part++) {
             pieces.add(new Piece(
-                    "images " + (part * PART + 1) + " to " + (part + 1) * PART, "Add up each pixel of the images of each digit, and count them.", digits.size(), 0, List.of(), Amount.ofTokens(1), ""));
+                    "images " + (part * PART + 1) + " to " + (part + 1) * PART,
+                    "Add up each pixel of the images of each digit, and count them.",
+                    digits.size(),
+                    0,
+                    List.of(),
+                    Amount.ofTokens(1),
+                    ""));
         }
         var terms = new ProblemTerms(
                 OWNERS.size(), Amount.ofTokens(2), PATIENCE_MILLIS, PATIENCE_MILLIS, 10 * PATIENCE_MILLIS);

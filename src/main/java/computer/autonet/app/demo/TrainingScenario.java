@@ -1,11 +1,11 @@
 package computer.autonet.app.demo;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.Recipes;

@@ -3,8 +3,8 @@ package computer.autonet.cli.account;
 import computer.autonet.base.Hash;
 import computer.autonet.client.internal.ProviderRecords;
 import computer.autonet.protocol.solver.ProviderRecord;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.output.Report;
 import java.time.Instant;
 import java.util.Optional;
 

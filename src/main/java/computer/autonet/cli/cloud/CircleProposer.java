@@ -15,8 +15,8 @@ import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.service.cloud.CloudClient;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Program;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.output.Report;
 import java.util.List;
 
 /** Proposes a deployment's measures to its circle. */

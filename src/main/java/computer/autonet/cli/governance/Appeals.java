@@ -7,9 +7,9 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.protocol.trial.TrialState.Stage;
 import computer.autonet.terminal.Program;
+import computer.autonet.terminal.Session;
 import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.output.Reports;
-import computer.autonet.terminal.Session;
 import java.util.Optional;
 
 /** Describes and files the appeal of a ruling, for commands and the console. */

@@ -29,17 +29,17 @@ import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.output.EntryReport;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.IdLookup;
 import computer.autonet.terminal.MemberArguments;
-import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Program;
-import computer.autonet.terminal.output.Report;
-import computer.autonet.terminal.output.Reports;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SignerOptions;
+import computer.autonet.terminal.output.EntryReport;
+import computer.autonet.terminal.output.OutputOptions;
+import computer.autonet.terminal.output.Report;
+import computer.autonet.terminal.output.Reports;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -536,7 +536,12 @@ public final class DaoCommands implements Runnable {
                         signer,
                         dao,
                         (session, id) -> new MemberIds(session).register(id, person, output))
-                : act(output, gateway, signer, dao, new DaoCommand.Register(identity(signer, person), Optional.empty()));
+                : act(
+                        output,
+                        gateway,
+                        signer,
+                        dao,
+                        new DaoCommand.Register(identity(signer, person), Optional.empty()));
     }
 
     @Command(

@@ -9,8 +9,8 @@ import computer.autonet.protocol.proposal.Motion;
 import computer.autonet.protocol.proposal.ProposalReview;
 import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.protocol.trial.TrialState;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.output.Report;
 import java.util.List;
 import java.util.Optional;
 

@@ -7,9 +7,9 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.bridge.ChainOptions;
-import computer.autonet.client.court.BannedModels;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.court.BannedModels;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.MarketMembers;
 import computer.autonet.engine.market.SellerPolicy;
@@ -31,10 +31,10 @@ import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.GivenFlags;
-import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SignerOptions;
+import computer.autonet.terminal.output.OutputOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -144,12 +144,23 @@ final class MarketCreateCommand implements Callable<Integer> {
             }
             ProcessId courtId = chosenCourt(session);
             var terms = new MarketTerms(
-                    projectId, courtId, share, beneficiary
+                    projectId,
+                    courtId,
+                    share,
+                    beneficiary
                             .or(() -> state.owner().equals(key.identity())
                                     ? Optional.empty()
                                     : owningOrganisation(session, state))
-                            .orElse(key.identity().address()), address.map(
-                            token -> new ChainBeneficiary(bridge.find(session).id(), token)), deterrentStake(session, courtId, members), answerMillis, windowMillis, Optional.empty(), false, List.of(), Optional.empty());
+                            .orElse(key.identity().address()),
+                    address.map(
+                            token -> new ChainBeneficiary(bridge.find(session).id(), token)),
+                    deterrentStake(session, courtId, members),
+                    answerMillis,
+                    windowMillis,
+                    Optional.empty(),
+                    false,
+                    List.of(),
+                    Optional.empty());
             Law law = session.await(session.client().law());
             output.print(MarketReport.of(MarketClient.create(
                     session.client(), key, priced(terms.withMembers(members).withBlobsIfEnacted(law), state, law))));

@@ -7,8 +7,8 @@ import computer.autonet.cli.governance.ProposalCommands;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.proposal.ProposalRules;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.output.Report;
 import java.util.List;
 import java.util.Optional;
 

@@ -12,9 +12,9 @@ import computer.autonet.protocol.program.ProgramRequest;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayLogSource;
+import computer.autonet.terminal.Session;
 import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.output.Report;
-import computer.autonet.terminal.Session;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 

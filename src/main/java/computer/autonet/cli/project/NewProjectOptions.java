@@ -21,9 +21,9 @@ import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.PercentConverter;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.TimeConverters;
 import computer.autonet.terminal.Topic;
+import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -375,6 +375,22 @@ final class NewProjectOptions {
                 standard.segmentSteps(),
                 standard.manifest());
         return new ProjectTerms(
-                name, recipe, start.parameters(), rounds, perRound, training.solvers, training.coordinators, truths, named, attempts, phases(recipe, law, progress), privateData, samples, Objects.requireNonNullElse(workPay, privateData ? 0 : ProjectTerms.USUAL_SHARE), Objects.requireNonNullElse(privateWeight, privateData ? ProjectTerms.USUAL_SHARE : 0), Optional.empty(), Optional.empty());
+                name,
+                recipe,
+                start.parameters(),
+                rounds,
+                perRound,
+                training.solvers,
+                training.coordinators,
+                truths,
+                named,
+                attempts,
+                phases(recipe, law, progress),
+                privateData,
+                samples,
+                Objects.requireNonNullElse(workPay, privateData ? 0 : ProjectTerms.USUAL_SHARE),
+                Objects.requireNonNullElse(privateWeight, privateData ? ProjectTerms.USUAL_SHARE : 0),
+                Optional.empty(),
+                Optional.empty());
     }
 }

@@ -8,11 +8,11 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.GatewayOptions;
-import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.Program;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SignerOptions;
+import computer.autonet.terminal.output.OutputOptions;
+import computer.autonet.terminal.output.Report;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 

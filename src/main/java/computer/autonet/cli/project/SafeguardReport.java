@@ -2,10 +2,10 @@ package computer.autonet.cli.project;
 
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.law.Unit;
-import computer.autonet.protocol.project.check.CheckStep;
 import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.PendingRound;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.check.CheckStep;
 import computer.autonet.protocol.project.check.UpdateCheck;
 import computer.autonet.terminal.output.Report;
 import java.time.Instant;

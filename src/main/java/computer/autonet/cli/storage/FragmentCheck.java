@@ -1,6 +1,5 @@
 package computer.autonet.cli.storage;
 
-import computer.autonet.protocol.storage.Zones;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.client.RefusedException;
@@ -11,6 +10,7 @@ import computer.autonet.port.storage.StripeEncoder;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Layout;
 import computer.autonet.protocol.storage.Manifest;
+import computer.autonet.protocol.storage.Zones;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.SpreadBlob;
 import java.io.OutputStream;
@@ -32,7 +32,18 @@ final class FragmentCheck extends OutputStream {
             var layout = new Layout(form.getSize(), AgreementGroup.policy(form));
             this.encoder = new StripeEncoder(
                     new Claim(
-                            payer.key().identity(), Optional.empty(), id, layout.size(), Optional.of(layout.policy()), 0, Optional.empty(), 0, Bytes.EMPTY, form.getCutsList(), Zones.ANY, false),
+                            payer.key().identity(),
+                            Optional.empty(),
+                            id,
+                            layout.size(),
+                            Optional.of(layout.policy()),
+                            0,
+                            Optional.empty(),
+                            0,
+                            Bytes.EMPTY,
+                            form.getCutsList(),
+                            Zones.ANY,
+                            false),
                     compression);
         } catch (IllegalArgumentException e) {
             throw session.client().lie("shows an impossible layout for blob " + id + " (" + e.getMessage() + ")");

@@ -1,11 +1,11 @@
 package computer.autonet.client.court;
 
-import computer.autonet.client.Observed;
-import computer.autonet.client.NetworkClient;
 import com.google.protobuf.Message;
 import computer.autonet.base.Kind;
 import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.Observed;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.protocol.court.CourtEvent;
 import computer.autonet.protocol.court.CourtRules;

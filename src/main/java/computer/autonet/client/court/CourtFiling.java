@@ -1,13 +1,13 @@
 package computer.autonet.client.court;
 
-import computer.autonet.client.Risk;
-import computer.autonet.client.RefusedException;
-import computer.autonet.client.NetworkInfo;
-import computer.autonet.client.NetworkClient;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.NetworkInfo;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Backed;

@@ -1,13 +1,13 @@
 package computer.autonet.client.court;
 
-import computer.autonet.client.RefusedException;
-import computer.autonet.client.ProvedFacts;
-import computer.autonet.client.NetworkClient;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.ProvedFacts;
+import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.Docket;
 import computer.autonet.protocol.crypto.SigningKey;

@@ -1,9 +1,9 @@
 package computer.autonet.client.court;
 
-import computer.autonet.client.NetworkClient;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.protocol.court.Docket;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectState;

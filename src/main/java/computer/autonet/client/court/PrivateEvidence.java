@@ -1,11 +1,11 @@
 package computer.autonet.client.court;
 
-import computer.autonet.client.encryption.SealedContent;
-import computer.autonet.client.encryption.Readers;
-import computer.autonet.client.NetworkClient;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.encryption.Readers;
+import computer.autonet.client.encryption.SealedContent;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.crypto.SaltShares;
 import computer.autonet.protocol.crypto.SigningKey;

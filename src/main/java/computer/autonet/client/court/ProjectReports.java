@@ -1,14 +1,14 @@
 package computer.autonet.client.court;
 
-import computer.autonet.client.RefusedException;
-import computer.autonet.client.ProvedFacts;
-import computer.autonet.client.NetworkClient;
-import computer.autonet.client.Freshness;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.ProvedFacts;
+import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.constitution.Citation;
 import computer.autonet.protocol.constitution.ConstitutionState;
 import computer.autonet.protocol.court.CourtCommand;

@@ -1,11 +1,11 @@
 package computer.autonet.client.court;
 
-import computer.autonet.client.NetworkClient;
-import computer.autonet.client.Freshness;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.Docket;

@@ -1,9 +1,9 @@
 package computer.autonet.client.court;
 
-import computer.autonet.client.NetworkClient;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.protocol.court.CourtEvent;
 import computer.autonet.protocol.court.Docket;

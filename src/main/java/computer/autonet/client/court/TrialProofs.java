@@ -1,11 +1,11 @@
 package computer.autonet.client.court;
 
-import computer.autonet.client.RefusedException;
-import computer.autonet.client.ProvedFacts;
-import computer.autonet.client.NetworkClient;
-import computer.autonet.client.Freshness;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.ProvedFacts;
+import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.Docket;
 import computer.autonet.protocol.trial.CourtTerms;

@@ -1,11 +1,11 @@
 package computer.autonet.client.encryption;
 
-import computer.autonet.client.RefusedException;
-import computer.autonet.client.NetworkClient;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.crypto.Sealing;
 import java.nio.ByteBuffer;

@@ -1,8 +1,5 @@
 package computer.autonet.client.encryption;
 
-import computer.autonet.client.Risk;
-import computer.autonet.client.RefusedException;
-import computer.autonet.client.NetworkClient;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
@@ -10,6 +7,9 @@ import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.crypto.DerivedKeys;
 import computer.autonet.protocol.crypto.Salt;

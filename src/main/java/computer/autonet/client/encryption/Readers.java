@@ -1,12 +1,12 @@
 package computer.autonet.client.encryption;
 
-import computer.autonet.client.Risk;
-import computer.autonet.client.ProvedFacts;
-import computer.autonet.client.NetworkClient;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.ProvedFacts;
+import computer.autonet.client.Risk;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.KeyHistory;
 import computer.autonet.protocol.account.KeyUse;

@@ -1,13 +1,13 @@
 package computer.autonet.client.encryption;
 
-import computer.autonet.client.Risk;
-import computer.autonet.client.RefusedException;
-import computer.autonet.client.NetworkInfo;
-import computer.autonet.client.NetworkClient;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.NetworkInfo;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.codec.CorruptEntryException;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.protocol.account.AccountCommand;

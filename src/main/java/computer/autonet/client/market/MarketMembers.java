@@ -1,9 +1,9 @@
 package computer.autonet.client.market;
 
 import computer.autonet.base.Identity;
+import computer.autonet.client.RefusedException;
 import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.client.encryption.ProjectCiphers;
-import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.project.NamedMembers;

@@ -2,11 +2,11 @@ package computer.autonet.engine.market;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.encryption.ProjectCiphers;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.encryption.BlobCipher;
+import computer.autonet.client.encryption.ProjectCiphers;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.MarketMembers;
 import computer.autonet.port.market.MarketFunction;

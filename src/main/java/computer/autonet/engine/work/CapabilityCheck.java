@@ -2,14 +2,14 @@ package computer.autonet.engine.work;
 
 import computer.autonet.client.RefusedException;
 import computer.autonet.codec.RefusalWording;
-import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.engine.work.training.Duty;
-import computer.autonet.engine.work.training.replay.OpenedTrace;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.Recipes;
-import computer.autonet.engine.work.training.timing.SpeedCheck;
-import computer.autonet.engine.work.training.replay.TraceStore;
 import computer.autonet.engine.work.training.TrainingSource;
+import computer.autonet.engine.work.training.replay.OpenedTrace;
+import computer.autonet.engine.work.training.replay.TraceStore;
+import computer.autonet.engine.work.training.timing.DatasetSize;
+import computer.autonet.engine.work.training.timing.SpeedCheck;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.Examples;

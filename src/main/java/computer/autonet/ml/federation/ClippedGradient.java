@@ -2,9 +2,9 @@ package computer.autonet.ml.federation;
 
 import computer.autonet.ml.model.DenseNetwork;
 import computer.autonet.ml.model.ParameterLayout;
-import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.port.training.ExampleSchema;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,8 +37,7 @@ record ClippedGradient(DenseNetwork network, ExampleSchema.Target target, double
 
     /** Gives the inputs of the rows with some indices, and the class or standardized value of a row, and its weight after clipping. */
     record Examples(
-            int count, Function<int[], FloatMatrix> inputs, IntToDoubleFunction targets, IntToDoubleFunction weights) {
-    }
+            int count, Function<int[], FloatMatrix> inputs, IntToDoubleFunction targets, IntToDoubleFunction weights) {}
 
     /** One layer's input, and the gradient of the losses by its output. */
     private record Factors(String layer, boolean biased, float[] inputs, float[] errors) {}

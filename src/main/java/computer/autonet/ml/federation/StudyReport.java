@@ -1,8 +1,8 @@
 package computer.autonet.ml.federation;
 
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.folder.ModelCard;
 import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.folder.ModelCard;
 import computer.autonet.ml.report.HtmlReport;
 import computer.autonet.ml.report.StudyPage;
 import computer.autonet.port.federation.SecureSums;

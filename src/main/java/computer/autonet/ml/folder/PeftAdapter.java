@@ -4,8 +4,8 @@ import static computer.autonet.support.JsonMappers.JSON;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.data.text.ChatTokenizer;
+import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.model.llama.DecoderCheckpoint;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.llama.LoraAdapter;

@@ -1,8 +1,8 @@
 package computer.autonet.ml.model;
 
 import computer.autonet.base.Hash;
-import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.TrainableModel;

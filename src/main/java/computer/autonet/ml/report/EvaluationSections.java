@@ -2,13 +2,13 @@ package computer.autonet.ml.report;
 
 import computer.autonet.ml.data.column.ValueAdjustment;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.folder.RecordVersion;
 import computer.autonet.ml.evaluation.CalibrationBin;
 import computer.autonet.ml.evaluation.ClassificationMetrics;
 import computer.autonet.ml.evaluation.PermutationImportance.ColumnEffect;
 import computer.autonet.ml.evaluation.PredictedValue;
 import computer.autonet.ml.evaluation.RegressionMetrics;
 import computer.autonet.ml.evaluation.TagMetrics;
+import computer.autonet.ml.folder.RecordVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

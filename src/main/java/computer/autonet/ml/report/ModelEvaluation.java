@@ -5,9 +5,8 @@ import static computer.autonet.ml.report.ReportText.decimal;
 import static computer.autonet.ml.report.ReportText.percent;
 import static computer.autonet.ml.report.ReportText.range;
 
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.advice.ScoreCaveat;
-import computer.autonet.ml.folder.RecordVersion;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.evaluation.ClassCounts;
 import computer.autonet.ml.evaluation.ClassificationMetrics;
 import computer.autonet.ml.evaluation.ConfidenceInterval;
@@ -15,6 +14,7 @@ import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.evaluation.PermutationImportance.ColumnEffect;
 import computer.autonet.ml.evaluation.RegressionMetrics;
 import computer.autonet.ml.evaluation.TagMetrics;
+import computer.autonet.ml.folder.RecordVersion;
 import computer.autonet.port.training.Metric;
 import java.util.ArrayList;
 import java.util.List;

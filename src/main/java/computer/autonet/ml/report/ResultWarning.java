@@ -1,10 +1,10 @@
 package computer.autonet.ml.report;
 
-import computer.autonet.ml.folder.RecordVersion;
 import computer.autonet.ml.evaluation.ClassCounts;
 import computer.autonet.ml.evaluation.ClassificationMetrics;
 import computer.autonet.ml.evaluation.ConfidenceInterval;
 import computer.autonet.ml.evaluation.RegressionMetrics;
+import computer.autonet.ml.folder.RecordVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package computer.autonet.ml.tensor;
 
-import computer.autonet.ml.tensor.kernel.RightOperand;
 import computer.autonet.ml.tensor.kernel.Kernels;
+import computer.autonet.ml.tensor.kernel.RightOperand;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;

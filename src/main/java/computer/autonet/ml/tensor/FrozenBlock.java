@@ -25,7 +25,8 @@ public record FrozenBlock(Format format, int[] words) {
         F16,
         F32;
 
-        @SuppressWarnings("EnumOrdinal") public // the comparison at start would notice another order
+        @SuppressWarnings("EnumOrdinal")
+        public // the comparison at start would notice another order
         int code() {
             return ordinal();
         }

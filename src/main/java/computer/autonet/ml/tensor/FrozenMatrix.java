@@ -1,12 +1,12 @@
 package computer.autonet.ml.tensor;
 
-import computer.autonet.ml.tensor.quantized.WeightFormat;
-import computer.autonet.ml.tensor.kernel.RightOperand;
-import computer.autonet.ml.tensor.quantized.QuantizedProduct;
-import computer.autonet.ml.tensor.quantized.QuantizedMatrix;
-import computer.autonet.ml.tensor.kernel.ParallelLoop;
-import computer.autonet.ml.tensor.kernel.Kernels;
 import computer.autonet.ml.tensor.kernel.Gemm;
+import computer.autonet.ml.tensor.kernel.Kernels;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.RightOperand;
+import computer.autonet.ml.tensor.quantized.QuantizedMatrix;
+import computer.autonet.ml.tensor.quantized.QuantizedProduct;
+import computer.autonet.ml.tensor.quantized.WeightFormat;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.IntStream;

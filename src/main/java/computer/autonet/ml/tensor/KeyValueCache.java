@@ -1,7 +1,7 @@
 package computer.autonet.ml.tensor;
 
-import computer.autonet.ml.tensor.kernel.PageKernel;
 import computer.autonet.ml.tensor.kernel.Gemm;
+import computer.autonet.ml.tensor.kernel.PageKernel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

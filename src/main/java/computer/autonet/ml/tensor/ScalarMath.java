@@ -1,6 +1,7 @@
 package computer.autonet.ml.tensor;
 
 import computer.autonet.ml.tensor.kernel.ScalarKernels;
+
 /** Functions of single numbers with the same bits everywhere (KERNEL-02). Using them does not load the Vector API. */
 public final class ScalarMath {
     private ScalarMath() {}

@@ -1,6 +1,7 @@
 package computer.autonet.ml.tensor;
 
 import computer.autonet.ml.tensor.kernel.ScalarKernels;
+
 /** Elementwise functions of one operand, and their derivatives (KERNEL-02). */
 public enum UnaryFunction {
     ABS,

@@ -83,6 +83,17 @@ public final class FragmentImport {
 
     private static Claim withCuts(Claim claim, List<Long> cuts) {
         return new Claim(
-                claim.owner(), claim.account(), claim.blob(), claim.size(), claim.policy(), claim.untilMillis(), claim.agreement(), claim.saidMillis(), claim.signed(), cuts, claim.zones(), false);
+                claim.owner(),
+                claim.account(),
+                claim.blob(),
+                claim.size(),
+                claim.policy(),
+                claim.untilMillis(),
+                claim.agreement(),
+                claim.saidMillis(),
+                claim.signed(),
+                cuts,
+                claim.zones(),
+                false);
     }
 }

@@ -39,8 +39,7 @@ public interface ModelDesigner {
             Optional<String> label,
             Optional<String> text,
             Optional<Integer> imageSize,
-            Optional<Integer> maxTokens) {
-    }
+            Optional<Integer> maxTokens) {}
 
     /**
      * The model before training, and the settings for a solver with as much data as the sample.

@@ -47,7 +47,8 @@ public record AccountState(
 
     /** An account in which nothing but this has happened. */
     static AccountState opened(Optional<Hash> owner, Amount balance, SortedMap<Asset, Amount> assets) {
-        return new AccountState(owner, balance, Tables.empty(), 0, Tables.empty(), 1, assets, Tables.empty(), List.of());
+        return new AccountState(
+                owner, balance, Tables.empty(), 0, Tables.empty(), 1, assets, Tables.empty(), List.of());
     }
 
     /** The free balance of an asset. */

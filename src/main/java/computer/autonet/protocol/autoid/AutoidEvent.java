@@ -15,7 +15,8 @@ public sealed interface AutoidEvent extends Event {
     record RecoveryNamed(Identity recovery) implements AutoidEvent {
         @Override
         public AutoidState evolve(AutoidState state) {
-            return new AutoidState(Optional.of(recovery), state.rows(), state.keys(), state.payments(), Optional.empty());
+            return new AutoidState(
+                    Optional.of(recovery), state.rows(), state.keys(), state.payments(), Optional.empty());
         }
     }
 

@@ -35,7 +35,16 @@ public record IdRow(
     /** A row without a certificate. */
     public static IdRow of(String path, String label, HolderKind kind, boolean issuer, Bytes key) {
         return new IdRow(
-                path, label, kind, issuer, new IdCredential(key, Bytes.EMPTY, List.of(), 0, 0), 0, 0, Optional.empty(), List.of(), List.of());
+                path,
+                label,
+                kind,
+                issuer,
+                new IdCredential(key, Bytes.EMPTY, List.of(), 0, 0),
+                0,
+                0,
+                Optional.empty(),
+                List.of(),
+                List.of());
     }
 
     /** The identity of the current key. */

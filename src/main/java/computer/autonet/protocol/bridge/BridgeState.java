@@ -55,7 +55,25 @@ public record BridgeState(
     private static final long LOST_MILLIS = Duration.ofDays(30).toMillis();
 
     public static final BridgeState NONE = new BridgeState(
-            Optional.empty(), Optional.empty(), new BridgeMembers(new SignerSet(0, List.of()), List.of(), List.of()), List.of(), 0, Amount.ZERO, 0, false, Optional.empty(), false, false, Tables.empty(), Tables.empty(), Tables.empty(), Tables.empty(), Tables.empty(), Tables.empty(), Optional.empty(), Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            new BridgeMembers(new SignerSet(0, List.of()), List.of(), List.of()),
+            List.of(),
+            0,
+            Amount.ZERO,
+            0,
+            false,
+            Optional.empty(),
+            false,
+            false,
+            Tables.empty(),
+            Tables.empty(),
+            Tables.empty(),
+            Tables.empty(),
+            Tables.empty(),
+            Tables.empty(),
+            Optional.empty(),
+            Optional.empty());
 
     public BridgeState {
         votes = List.copyOf(votes);

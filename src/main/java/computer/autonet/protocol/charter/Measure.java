@@ -79,7 +79,8 @@ public sealed interface Measure {
         public ProgramRequest.Deliver message(long proposal) {
             List<Tag> all = new ArrayList<>(List.of(new Tag(PROPOSAL, Long.toString(proposal))));
             all.addAll(tags);
-            return new ProgramRequest.Deliver(new Post(program.hash(), Bytes.EMPTY, all, data, Optional.empty(), Optional.empty()));
+            return new ProgramRequest.Deliver(
+                    new Post(program.hash(), Bytes.EMPTY, all, data, Optional.empty(), Optional.empty()));
         }
 
         /** The proposal that a message comes from. */

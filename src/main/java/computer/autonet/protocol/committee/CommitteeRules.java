@@ -42,7 +42,12 @@ public final class CommitteeRules implements Rules<CommitteeState, CommitteeComm
     @Override
     public CommitteeState initial(ProcessId id, Genesis genesis) {
         return new CommitteeState(
-                Tables.empty(), Beacon.origin(genesis.networkId()), Tables.empty(), Optional.empty(), Certification.NONE, Optional.empty());
+                Tables.empty(),
+                Beacon.origin(genesis.networkId()),
+                Tables.empty(),
+                Optional.empty(),
+                Certification.NONE,
+                Optional.empty());
     }
 
     @Override

@@ -49,7 +49,15 @@ public final class ConstitutionRules implements Rules<ConstitutionState, Constit
     @Override
     public ConstitutionState initial(ProcessId id, Genesis genesis) {
         return new ConstitutionState(
-                genesis.principles(), Tables.empty(), genesis.law(), Tables.empty(), Optional.empty(), false, genesis.judgesCourt(), 0, List.of());
+                genesis.principles(),
+                Tables.empty(),
+                genesis.law(),
+                Tables.empty(),
+                Optional.empty(),
+                false,
+                genesis.judgesCourt(),
+                0,
+                List.of());
     }
 
     @Override

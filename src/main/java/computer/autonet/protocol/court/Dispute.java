@@ -83,7 +83,17 @@ final class Dispute {
         return new Filing(
                 claim.question(),
                 new Matter(
-                        context.self(), state.nextTrial(), parties, claim.question(), claim.text(), claim.rulings(), state.terms(), claim.confidential(), claim.recomputed(), Optional.empty(), Optional.empty()),
+                        context.self(),
+                        state.nextTrial(),
+                        parties,
+                        claim.question(),
+                        claim.text(),
+                        claim.rulings(),
+                        state.terms(),
+                        claim.confidential(),
+                        claim.recomputed(),
+                        Optional.empty(),
+                        Optional.empty()),
                 parties,
                 claim.sum(),
                 Fund.of(lock),

@@ -106,6 +106,21 @@ public record Docket(
     /** Only what a list of trials shows is kept. */
     Docket ended() {
         return new Docket(
-                trial, question, parties, List.of(), sum, List.of(), List.of(), askedMillis, true, text, raisedMillis, proposal, confidential, Optional.empty(), Optional.empty(), Optional.empty());
+                trial,
+                question,
+                parties,
+                List.of(),
+                sum,
+                List.of(),
+                List.of(),
+                askedMillis,
+                true,
+                text,
+                raisedMillis,
+                proposal,
+                confidential,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 }

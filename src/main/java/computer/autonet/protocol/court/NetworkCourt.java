@@ -75,7 +75,17 @@ public final class NetworkCourt {
     private static CourtState computing(Genesis genesis) {
         long wait = Math.max(5_000, genesis.scaledMillis(Duration.ofMinutes(10).toMillis()));
         var terms = new CourtTerms(
-                3, FEE, BOND, wait, VOTE_MILLIS, VOTE_MILLIS, wait, 0, false, genesis.judiciary().jurors(), "");
+                3,
+                FEE,
+                BOND,
+                wait,
+                VOTE_MILLIS,
+                VOTE_MILLIS,
+                wait,
+                0,
+                false,
+                genesis.judiciary().jurors(),
+                "");
         return new CourtEvent.Begun(genesis.treasury(), "network", terms).begun();
     }
 }

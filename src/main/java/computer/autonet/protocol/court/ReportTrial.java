@@ -109,7 +109,17 @@ public final class ReportTrial {
                 screens(context.self(), context.genesis())
                         && court.jurors().size() >= court.terms().seats());
         var matter = new Matter(
-                context.self(), court.nextTrial(), Stream.of(lock.owner(), owner).distinct().toList(), question(context.genesis().principles()), facts(report.project(), project.terms(), project.owner(), lock.owner()), TextReview.FITS_OR_NOT, withReportTime(court.terms(), context), false, false, Optional.of(reported), Optional.empty());
+                context.self(),
+                court.nextTrial(),
+                Stream.of(lock.owner(), owner).distinct().toList(),
+                question(context.genesis().principles()),
+                facts(report.project(), project.terms(), project.owner(), lock.owner()),
+                TextReview.FITS_OR_NOT,
+                withReportTime(court.terms(), context),
+                false,
+                false,
+                Optional.of(reported),
+                Optional.empty());
         var filing = new Filing(
                 "report of " + report.project().brief(),
                 matter,

@@ -34,7 +34,23 @@ public sealed interface DaoEvent extends Event {
 
         Founded begun() {
             var state = new Founded(
-                    founder, name, purpose, issue, charter, Tables.empty(), Amount.ZERO, Tables.empty(), Tables.empty(), Tables.empty(), 0, Tables.empty(), Tables.empty(), Optional.empty(), Standing.NONE, Federation.NONE, Optional.empty());
+                    founder,
+                    name,
+                    purpose,
+                    issue,
+                    charter,
+                    Tables.empty(),
+                    Amount.ZERO,
+                    Tables.empty(),
+                    Tables.empty(),
+                    Tables.empty(),
+                    0,
+                    Tables.empty(),
+                    Tables.empty(),
+                    Optional.empty(),
+                    Standing.NONE,
+                    Federation.NONE,
+                    Optional.empty());
             for (Identity member : members) {
                 state = state.with(
                         member, new Voter(charter.electorate().weight(Amount.ZERO), Optional.empty(), Tables.empty()));

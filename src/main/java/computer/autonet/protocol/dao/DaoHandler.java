@@ -337,7 +337,19 @@ record DaoHandler(DaoState.Founded state, Context context) implements DaoCommand
                 .send(
                         proposal,
                         new ProposalCommand.Open(new Motion(
-                                context.self(), number, context.slot(), author, command.title(), command.text(), command.topic(), command.alternatives(), charter(), RollRows.roll(state.members(), state.weight()), context.timestampMillis(), Optional.empty(), List.of())));
+                                context.self(),
+                                number,
+                                context.slot(),
+                                author,
+                                command.title(),
+                                command.text(),
+                                command.topic(),
+                                command.alternatives(),
+                                charter(),
+                                RollRows.roll(state.members(), state.weight()),
+                                context.timestampMillis(),
+                                Optional.empty(),
+                                List.of())));
         return conduct.accepted();
     }
 

@@ -128,8 +128,7 @@ public sealed interface MarketCommand extends Command {
             Bytes input,
             Optional<BlobId> inputBlob,
             boolean acceptsBlob)
-            implements MarketCommand, Act {
-    }
+            implements MarketCommand, Act {}
 
     /**
      * MARKET-10: one unencrypted request of a program, paid by the enclosing transfer.
@@ -167,8 +166,7 @@ public sealed interface MarketCommand extends Command {
     }
 
     /** MARKET-06: the provider's output, and the units that it used. */
-    record Answer(long request, int units, Bytes output, Optional<BlobId> outputBlob) implements MarketCommand, Act {
-    }
+    record Answer(long request, int units, Bytes output, Optional<BlobId> outputBlob) implements MarketCommand, Act {}
 
     /** The provider does not answer, which costs nobody anything. */
     record Decline(long request, Bytes reason) implements MarketCommand, Act {}

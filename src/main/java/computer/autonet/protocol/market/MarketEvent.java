@@ -31,8 +31,7 @@ public sealed interface MarketEvent extends Event {
     record Asked(long request, MarketRequest state) implements MarketEvent {}
 
     record Answered(long request, int units, Bytes output, long slot, Optional<BlobId> outputBlob)
-            implements MarketEvent {
-    }
+            implements MarketEvent {}
 
     record Declined(long request, Bytes reason) implements MarketEvent {}
 

@@ -26,7 +26,15 @@ public record MarketState(
         long outageMillis,
         Optional<MarketDebts> debts) {
     static final MarketState NONE = new MarketState(
-            Optional.empty(), Optional.empty(), Tables.empty(), Tables.empty(), Tables.empty(), Tables.empty(), Tables.empty(), 0, Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            Tables.empty(),
+            Tables.empty(),
+            Tables.empty(),
+            Tables.empty(),
+            Tables.empty(),
+            0,
+            Optional.empty());
 
     public MarketState {
         providers = Tables.copyOf(providers);

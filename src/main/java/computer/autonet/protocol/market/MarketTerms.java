@@ -70,7 +70,18 @@ public record MarketTerms(
             long answerMillis,
             long windowMillis) {
         return new MarketTerms(
-                NO_PROJECT, court, 0, founder, Optional.empty(), minStake, answerMillis, windowMillis, Optional.of(function), true, List.of(), Optional.empty());
+                NO_PROJECT,
+                court,
+                0,
+                founder,
+                Optional.empty(),
+                minStake,
+                answerMillis,
+                windowMillis,
+                Optional.of(function),
+                true,
+                List.of(),
+                Optional.empty());
     }
 
     /** These terms, with blob payloads if the law has them. */

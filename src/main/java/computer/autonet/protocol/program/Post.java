@@ -72,7 +72,8 @@ public record Post(
     /** PROG-14: what the account that pays is asked. The message goes with the money if there is a program to read it. */
     AccountCommand transfer(Money sum, Context context) {
         Optional<Command> act = ProgramRules.KIND.marks(target)
-                ? Optional.of(new ProgramRequest.Receive(new Post(target, anchor, tags, data, Optional.empty(), Optional.empty())))
+                ? Optional.of(new ProgramRequest.Receive(
+                        new Post(target, anchor, tags, data, Optional.empty(), Optional.empty())))
                 : purchase(context);
         return mandate.<AccountCommand>map(
                         held -> new AccountCommand.TransferUnder(held.number(), target, sum.amount(), sum.asset(), act))

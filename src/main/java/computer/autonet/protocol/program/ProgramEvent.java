@@ -13,8 +13,7 @@ public sealed interface ProgramEvent extends Event {
      * @param strict whether its module must pass the checks of PROG-24
      */
     record Spawned(BlobId module, long gas, long hourlyGas, Optional<BlobId> model, boolean strict)
-            implements ProgramEvent {
-    }
+            implements ProgramEvent {}
 
     /** The entry's message, what came back for one of its own, or that its clock has stopped, is the program's next. */
     record Assigned(long number, long gas) implements ProgramEvent {}

@@ -1,7 +1,5 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.policy.SettlementPolicy;
-import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -13,6 +11,8 @@ import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.coordinator.CoordinatorCommand;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.project.policy.RoundPolicies;
+import computer.autonet.protocol.project.policy.SettlementPolicy;
 import computer.autonet.protocol.rewards.Payout;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.role.Service;
@@ -252,7 +252,19 @@ public final class AttemptFinisher {
             List<Earning> earnings) {
         end(
                 new RoundSummary(
-                        proposal.round(), proposal.attempt(), proposal.reference(), task, Optional.of(reason), Optional.empty(), List.of(), List.of(), List.of(), named(silent), wrong, total(earnings), Optional.empty()),
+                        proposal.round(),
+                        proposal.attempt(),
+                        proposal.reference(),
+                        task,
+                        Optional.of(reason),
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        named(silent),
+                        wrong,
+                        total(earnings),
+                        Optional.empty()),
                 earnings);
     }
 

@@ -1,8 +1,5 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.policy.RoundPolicies;
-import computer.autonet.protocol.project.policy.DataPolicy;
-import computer.autonet.protocol.project.check.CheckDraws;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
@@ -18,6 +15,9 @@ import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.project.check.CheckDraws;
+import computer.autonet.protocol.project.policy.DataPolicy;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.role.Service;
 import computer.autonet.protocol.solver.SolverCommand;

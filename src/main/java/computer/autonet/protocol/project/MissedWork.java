@@ -1,13 +1,13 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.policy.RoundPolicies;
-import computer.autonet.protocol.project.policy.PayPolicy;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.law.SilenceFine;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.project.policy.PayPolicy;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import java.util.List;
 import java.util.stream.Stream;

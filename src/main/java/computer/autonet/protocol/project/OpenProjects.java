@@ -1,9 +1,9 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.policy.RoundPolicies;
-import computer.autonet.protocol.project.policy.PayPolicy;
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.policy.PayPolicy;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import java.util.Optional;
 
 /** Decides which projects have paid work to offer (JOIN-03), for workers and for the gateway's listing. */

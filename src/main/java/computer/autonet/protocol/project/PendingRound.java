@@ -1,7 +1,7 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.check.RoundChecks;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.project.check.RoundChecks;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

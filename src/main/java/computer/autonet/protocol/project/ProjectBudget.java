@@ -1,8 +1,8 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 
 /** Tells an owner what a project needs before any money is locked. */
 public final class ProjectBudget {

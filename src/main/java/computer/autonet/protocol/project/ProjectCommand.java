@@ -1,6 +1,5 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.check.CheckAnswer;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -25,6 +24,7 @@ import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.OwnersAct;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.project.check.CheckAnswer;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.MissedError;
 import computer.autonet.protocol.task.TaskResult;

@@ -1,11 +1,5 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.check.UpdateCheck;
-import computer.autonet.protocol.project.policy.RoundPolicies;
-import computer.autonet.protocol.project.check.Rollback;
-import computer.autonet.protocol.project.check.CheckerRecord;
-import computer.autonet.protocol.project.bounty.BountyRound;
-import computer.autonet.protocol.project.bounty.BountyLedger;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -18,6 +12,12 @@ import computer.autonet.protocol.challenge.ChallengeRuling;
 import computer.autonet.protocol.challenge.ChallengeVerdict;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.project.bounty.BountyLedger;
+import computer.autonet.protocol.project.bounty.BountyRound;
+import computer.autonet.protocol.project.check.CheckerRecord;
+import computer.autonet.protocol.project.check.Rollback;
+import computer.autonet.protocol.project.check.UpdateCheck;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Seat;
 import computer.autonet.protocol.task.TaskResult;
@@ -94,7 +94,19 @@ public sealed interface ProjectEvent extends Event {
                     .with(
                             new MemberKey(role, identity),
                             new Member(
-                                    owner, pledge, since, lock, stake, freeMillis, untilMillis, false, false, Amount.ZERO, Amount.ZERO, 0, false));
+                                    owner,
+                                    pledge,
+                                    since,
+                                    lock,
+                                    stake,
+                                    freeMillis,
+                                    untilMillis,
+                                    false,
+                                    false,
+                                    Amount.ZERO,
+                                    Amount.ZERO,
+                                    0,
+                                    false));
         }
     }
 

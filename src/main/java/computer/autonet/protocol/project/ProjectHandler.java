@@ -1,9 +1,5 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.policy.RoundPolicies;
-import computer.autonet.protocol.project.policy.DataPolicy;
-import computer.autonet.protocol.project.check.CheckHandler;
-import computer.autonet.protocol.project.check.CheckDraws;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
@@ -23,6 +19,10 @@ import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.project.check.CheckDraws;
+import computer.autonet.protocol.project.check.CheckHandler;
+import computer.autonet.protocol.project.policy.DataPolicy;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Seat;
 import computer.autonet.protocol.task.TruthSeal;

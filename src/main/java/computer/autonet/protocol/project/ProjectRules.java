@@ -1,8 +1,5 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.policy.RoundPolicies;
-import computer.autonet.protocol.project.check.CheckHandler;
-import computer.autonet.protocol.project.check.CheckDraws;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -25,6 +22,9 @@ import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.project.check.CheckDraws;
+import computer.autonet.protocol.project.check.CheckHandler;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.solver.SolverCommand;
 import computer.autonet.protocol.task.TaskCommand;

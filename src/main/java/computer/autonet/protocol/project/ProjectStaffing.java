@@ -1,11 +1,11 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.policy.RoundPolicies;
-import computer.autonet.protocol.project.bounty.BountyStatus;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.project.bounty.BountyStatus;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskRules;
 import java.util.ArrayList;

@@ -1,9 +1,5 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.policy.RoundPolicies;
-import computer.autonet.protocol.project.check.RoundChecks;
-import computer.autonet.protocol.project.check.CheckJob;
-import computer.autonet.protocol.project.bounty.BountyLedger;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -12,6 +8,10 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.draw.Roster;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.bounty.BountyLedger;
+import computer.autonet.protocol.project.check.CheckJob;
+import computer.autonet.protocol.project.check.RoundChecks;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,9 +1,9 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.bounty.BountyLedger;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.project.bounty.BountyLedger;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

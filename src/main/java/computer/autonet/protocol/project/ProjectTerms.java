@@ -1,6 +1,5 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -12,6 +11,7 @@ import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.learning.AggregationRule;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.rewards.Payout;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.BountyTerms;
@@ -93,7 +93,23 @@ public record ProjectTerms(
             PhaseTimes phases,
             boolean privateData) {
         this(
-                name, recipe, initialModel, rounds, reward, solvers, coordinators, truths, proposers, attempts, phases, privateData, 0, privateData ? 0 : USUAL_SHARE, privateData ? USUAL_SHARE : 0, Optional.empty(), Optional.empty());
+                name,
+                recipe,
+                initialModel,
+                rounds,
+                reward,
+                solvers,
+                coordinators,
+                truths,
+                proposers,
+                attempts,
+                phases,
+                privateData,
+                0,
+                privateData ? 0 : USUAL_SHARE,
+                privateData ? USUAL_SHARE : 0,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Terms for owner-supplied data: no proposers, and all of the solvers' pay is for work. */
@@ -110,7 +126,23 @@ public record ProjectTerms(
             int samples,
             OwnerData data) {
         return new ProjectTerms(
-                name, recipe, initialModel, rounds, reward, solvers, coordinators, 0, List.of(), attempts, phases, false, samples, Law.WHOLE, 0, Optional.of(data), Optional.empty());
+                name,
+                recipe,
+                initialModel,
+                rounds,
+                reward,
+                solvers,
+                coordinators,
+                0,
+                List.of(),
+                attempts,
+                phases,
+                false,
+                samples,
+                Law.WHOLE,
+                0,
+                Optional.of(data),
+                Optional.empty());
     }
 
     /**
@@ -131,7 +163,23 @@ public record ProjectTerms(
             Optional<ChallengeTerms> challenges,
             BountyTerms bounty) {
         return new ProjectTerms(
-                        name, recipe, initialModel, rounds, bounty.usualFee(rounds), solvers, coordinators, 1, List.of(), attempts, phases, true, 0, 0, Law.WHOLE, Optional.empty(), Optional.empty())
+                        name,
+                        recipe,
+                        initialModel,
+                        rounds,
+                        bounty.usualFee(rounds),
+                        solvers,
+                        coordinators,
+                        1,
+                        List.of(),
+                        attempts,
+                        phases,
+                        true,
+                        0,
+                        0,
+                        Law.WHOLE,
+                        Optional.empty(),
+                        Optional.empty())
                 .with(new Safeguards(false, aggregation, challenges, List.of(), Optional.of(bounty)));
     }
 

@@ -1,6 +1,5 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.check.CheckBond;
 import static computer.autonet.protocol.project.ProjectTerms.no;
 
 import computer.autonet.base.Amount;
@@ -15,6 +14,7 @@ import computer.autonet.protocol.learning.Optimization;
 import computer.autonet.protocol.process.DistinctEntries;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.project.check.CheckBond;
 import computer.autonet.protocol.task.BestRound;
 import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.protocol.task.BountyTerms;

@@ -1,6 +1,5 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
@@ -13,6 +12,7 @@ import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.task.TaskResult;
 import computer.autonet.protocol.task.Update;
 import computer.autonet.protocol.task.VerificationPolicy;
@@ -84,7 +84,15 @@ public final class RoundChallenges {
                 published.wrong());
         long now = context.timestampMillis();
         progress.record(new ProjectEvent.PayHeld(new PendingRound(
-                progress.state().round(), averaging.task().task(), progress.state().escrow().lock(), now, now + terms().windowMillis(), 0, earnings, liability, Optional.empty())));
+                progress.state().round(),
+                averaging.task().task(),
+                progress.state().escrow().lock(),
+                now,
+                now + terms().windowMillis(),
+                0,
+                earnings,
+                liability,
+                Optional.empty())));
     }
 
     private boolean isFromCourt() {

@@ -1,9 +1,9 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import java.util.List;
 import java.util.Optional;

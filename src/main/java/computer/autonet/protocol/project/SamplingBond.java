@@ -1,10 +1,10 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import java.math.BigInteger;
 import java.util.Optional;

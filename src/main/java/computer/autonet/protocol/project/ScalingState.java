@@ -1,8 +1,8 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.project.check.Rollback;
-import computer.autonet.protocol.project.check.CheckerRecord;
 import computer.autonet.base.Hash;
+import computer.autonet.protocol.project.check.CheckerRecord;
+import computer.autonet.protocol.project.check.Rollback;
 import computer.autonet.protocol.task.RoundReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +32,8 @@ public record ScalingState(
         List<CheckerRecord> checkers,
         List<RoundLoss> losses,
         Optional<Lineup> lineup) {
-    static final ScalingState INITIAL =
-            new ScalingState(List.of(), Optional.empty(), Optional.empty(), 0, 0, false, List.of(), List.of(), Optional.empty());
+    static final ScalingState INITIAL = new ScalingState(
+            List.of(), Optional.empty(), Optional.empty(), 0, 0, false, List.of(), List.of(), Optional.empty());
 
     public ScalingState {
         late = List.copyOf(late);

@@ -35,7 +35,14 @@ public record RoundReport(
 
     /** Rounds both figures to millionths. */
     public static RoundReport of(String metric, double value, double loss, List<Identity> diverged) {
-        return new RoundReport(metric, Math.round(value * Law.WHOLE), Math.round(loss * Law.WHOLE), diverged, 0, Optional.empty(), Optional.empty());
+        return new RoundReport(
+                metric,
+                Math.round(value * Law.WHOLE),
+                Math.round(loss * Law.WHOLE),
+                diverged,
+                0,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Adds the base's loss if the task's terms ask for it. */

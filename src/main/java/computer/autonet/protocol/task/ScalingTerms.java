@@ -29,7 +29,14 @@ public record ScalingTerms(
 
     public ScalingTerms(Optimization optimization, boolean checkers, Optional<Quorum> quorum) {
         this(
-                optimization.momentumMicros(), optimization.relativeEpsilonMicros(), optimization.eightBit(), checkers, quorum, Optional.empty(), 0, false);
+                optimization.momentumMicros(),
+                optimization.relativeEpsilonMicros(),
+                optimization.eightBit(),
+                checkers,
+                quorum,
+                Optional.empty(),
+                0,
+                false);
     }
 
     public ScalingTerms with(Optional<BestRound> result) {

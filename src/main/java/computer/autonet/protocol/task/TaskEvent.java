@@ -80,7 +80,15 @@ public sealed interface TaskEvent extends Event {
         public TaskState evolve(TaskState state) {
             if (state instanceof TaskState.AwaitingTruth a) {
                 var evidence = new TaskState.Evidence(
-                        a.terms(), a.commitments(), a.truths(), Tables.empty(), Tables.empty(), Tables.empty(), Optional.empty(), List.of(), List.of());
+                        a.terms(),
+                        a.commitments(),
+                        a.truths(),
+                        Tables.empty(),
+                        Tables.empty(),
+                        Tables.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of());
                 return new TaskState.AwaitingSolutions(evidence, deadlineMillis);
             }
             throw impossible(state, this);

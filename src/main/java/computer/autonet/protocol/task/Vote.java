@@ -53,7 +53,17 @@ public record Vote(
     /** By a coordinator that could read too few truths. */
     public static Vote blind(List<Identity> unreadableTruths, Hash evidence) {
         return new Vote(
-                unreadableTruths, List.of(), Tables.empty(), List.of(), List.of(), List.of(), List.of(), Tables.empty(), evidence, Optional.empty(), Tables.empty());
+                unreadableTruths,
+                List.of(),
+                Tables.empty(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                evidence,
+                Optional.empty(),
+                Tables.empty());
     }
 
     /** The same with other scores. */

@@ -9,5 +9,4 @@ import java.util.Optional;
  *
  * @param image whether the party declares the blob an image, which judges must see (TRIAL-12)
  */
-public record Exhibit(Hash party, String text, Optional<BlobId> blob, boolean image) {
-}
+public record Exhibit(Hash party, String text, Optional<BlobId> blob, boolean image) {}

@@ -64,8 +64,8 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
         acts.event(new TrialEvent.Heard(
                 matter, context.timestampMillis() + matter.terms().evidenceMillis()));
         if (!open.statement().isEmpty()) {
-            acts.event(
-                    new TrialEvent.Submitted(new Exhibit(matter.parties().get(0), open.statement(), Optional.empty(), false)));
+            acts.event(new TrialEvent.Submitted(
+                    new Exhibit(matter.parties().get(0), open.statement(), Optional.empty(), false)));
         }
         for (BlobId image : open.images()) {
             acts.event(new TrialEvent.Submitted(

@@ -126,7 +126,10 @@ public record PromptSettings(
             return ContentFormat.schema(schema);
         } catch (SchemaException e) {
             throw new UserError(
-                    "OPTIONS_INVALID", "in --schema, " + e.getMessage(), "see JSON output in docs/inference/serving.md", e);
+                    "OPTIONS_INVALID",
+                    "in --schema, " + e.getMessage(),
+                    "see JSON output in docs/inference/serving.md",
+                    e);
         }
     }
 

@@ -1,6 +1,5 @@
 package computer.autonet.service.bridge;
 
-import computer.autonet.protocol.storage.Zones;
 import computer.autonet.adapter.chain.BridgeConnection;
 import computer.autonet.adapter.chain.ProjectContracts;
 import computer.autonet.adapter.work.WorkFolder;
@@ -22,6 +21,7 @@ import computer.autonet.protocol.storage.Manifest;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.protocol.storage.ShardTree;
 import computer.autonet.protocol.storage.StripeCode;
+import computer.autonet.protocol.storage.Zones;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.StatBlobRequest;
@@ -199,6 +199,7 @@ public final class ProjectPublisher {
                         })
                         .toList())
                 .root();
-        return chain.registerShards(new Manifest(model, layout.size(), layout, List.of(copy, copy), List.of(), Zones.ANY).root(), 1, 2);
+        return chain.registerShards(
+                new Manifest(model, layout.size(), layout, List.of(copy, copy), List.of(), Zones.ANY).root(), 1, 2);
     }
 }

@@ -118,7 +118,17 @@ record ExamCase(String part, int ruling, String title, Judge.Brief brief, Option
             authors.add(1);
         }
         var matter = new Matter(
-                COURT, 1, List.of(REPORTER, OWNER.address()), ReportTrial.question(Genesis.PRINCIPLES), ReportTrial.facts(id, terms, OWNER, REPORTER), RULINGS, TERMS, false, false, Optional.of(new ReportedProject(id, OWNER.address(), List.of(), PAY, 60_000, true)), Optional.empty());
+                COURT,
+                1,
+                List.of(REPORTER, OWNER.address()),
+                ReportTrial.question(Genesis.PRINCIPLES),
+                ReportTrial.facts(id, terms, OWNER, REPORTER),
+                RULINGS,
+                TERMS,
+                false,
+                false,
+                Optional.of(new ReportedProject(id, OWNER.address(), List.of(), PAY, 60_000, true)),
+                Optional.empty());
         return new ExamCase(part, ruling, name, Briefs.of(matter, Genesis.PRINCIPLES, evidence, authors), picture);
     }
 

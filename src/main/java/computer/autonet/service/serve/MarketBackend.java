@@ -1,16 +1,13 @@
 package computer.autonet.service.serve;
 
-import computer.autonet.service.predict.RemoteModel;
-import computer.autonet.service.predict.Predictor;
-import computer.autonet.service.predict.PaidPredictions;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Amount;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.PaidAnswer;
-import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.data.text.SentenceTokenizer;
+import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.bert.Backbones;
@@ -18,6 +15,9 @@ import computer.autonet.ml.model.bert.BertFamily;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.service.predict.PaidPredictions;
+import computer.autonet.service.predict.Predictor;
+import computer.autonet.service.predict.RemoteModel;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;

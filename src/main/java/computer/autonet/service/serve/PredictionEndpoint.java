@@ -1,6 +1,5 @@
 package computer.autonet.service.serve;
 
-import computer.autonet.service.predict.Predictor;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -11,6 +10,7 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.TagSets;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.service.output.ResultSchema;
+import computer.autonet.service.predict.Predictor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

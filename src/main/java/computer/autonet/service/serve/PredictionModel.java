@@ -1,11 +1,11 @@
 package computer.autonet.service.serve;
 
-import computer.autonet.service.predict.Predictor;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.service.predict.Predictor;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

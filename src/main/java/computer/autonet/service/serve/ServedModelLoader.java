@@ -1,7 +1,5 @@
 package computer.autonet.service.serve;
 
-import computer.autonet.service.predict.RemoteModel;
-import computer.autonet.service.predict.Predictor;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.hub.PretrainedModel;
@@ -26,6 +24,8 @@ import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingColumns;
+import computer.autonet.service.predict.Predictor;
+import computer.autonet.service.predict.RemoteModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,11 +1,5 @@
 package computer.autonet.service.train;
 
-import computer.autonet.service.train.plan.TrainingOrder;
-import computer.autonet.service.train.plan.TrainingOffer;
-import computer.autonet.service.train.plan.TrainingJob;
-import computer.autonet.service.train.plan.ReferenceMachine;
-import computer.autonet.service.train.plan.JobPlanner;
-import computer.autonet.service.train.run.EmbeddedNetwork;
 import computer.autonet.base.Amount;
 import computer.autonet.client.Subscription;
 import computer.autonet.engine.work.training.WorkListener;
@@ -21,6 +15,12 @@ import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.service.local.NodeHost;
+import computer.autonet.service.train.plan.JobPlanner;
+import computer.autonet.service.train.plan.ReferenceMachine;
+import computer.autonet.service.train.plan.TrainingJob;
+import computer.autonet.service.train.plan.TrainingOffer;
+import computer.autonet.service.train.plan.TrainingOrder;
+import computer.autonet.service.train.run.EmbeddedNetwork;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package computer.autonet.service.train;
 
-import computer.autonet.service.train.search.SearchSpace;
-import computer.autonet.service.train.federation.MemberOptions;
-import computer.autonet.service.train.bounty.BountyOptions;
-import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.data.tasks.TaskSplit;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.model.llama.grpo.GrpoSettings;
 import computer.autonet.port.environment.Environment;
 import computer.autonet.port.federation.StudyProtocol;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.TaskProposers;
+import computer.autonet.service.train.bounty.BountyOptions;
+import computer.autonet.service.train.federation.MemberOptions;
+import computer.autonet.service.train.search.SearchSpace;
 import computer.autonet.support.UserError;
 import java.util.List;
 

@@ -1,6 +1,5 @@
 package computer.autonet.terminal.output;
 
-import computer.autonet.terminal.Session;
 import computer.autonet.base.Causes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Subscription;
@@ -9,6 +8,7 @@ import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Payload;
 import computer.autonet.protocol.project.ProjectEvent;
+import computer.autonet.terminal.Session;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

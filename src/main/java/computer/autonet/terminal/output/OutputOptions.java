@@ -1,10 +1,10 @@
 package computer.autonet.terminal.output;
 
-import computer.autonet.terminal.Topic;
-import computer.autonet.terminal.OutputFile;
-import computer.autonet.terminal.HelpLayout;
-import computer.autonet.terminal.CliException;
 import computer.autonet.base.TerminalText;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.HelpLayout;
+import computer.autonet.terminal.OutputFile;
+import computer.autonet.terminal.Topic;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

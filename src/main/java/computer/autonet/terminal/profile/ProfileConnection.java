@@ -1,8 +1,5 @@
 package computer.autonet.terminal.profile;
 
-import computer.autonet.terminal.Session;
-import computer.autonet.terminal.GatewayNotes;
-import computer.autonet.terminal.CliException;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.GatewayApi;
@@ -15,6 +12,9 @@ import computer.autonet.client.Verification;
 import computer.autonet.client.VerifiedCheckpoint;
 import computer.autonet.client.Witness;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.GatewayNotes;
+import computer.autonet.terminal.Session;
 import computer.autonet.terminal.profile.ProfilePins.ProofMode;
 import computer.autonet.v1.GetNetworkRequest;
 import java.time.Duration;

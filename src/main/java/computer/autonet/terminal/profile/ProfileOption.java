@@ -1,16 +1,16 @@
 package computer.autonet.terminal.profile;
 
-import computer.autonet.terminal.Topic;
-import computer.autonet.terminal.SignerOptions;
-import computer.autonet.terminal.output.PhaseLine;
-import computer.autonet.terminal.output.OutputOptions;
-import computer.autonet.terminal.LocalByDefault;
-import computer.autonet.terminal.KeystoreOptions;
-import computer.autonet.terminal.GivenFlags;
-import computer.autonet.terminal.GatewayNotes;
-import computer.autonet.terminal.GatewayAddress;
-import computer.autonet.terminal.CliException;
 import computer.autonet.base.TerminalText;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.GatewayAddress;
+import computer.autonet.terminal.GatewayNotes;
+import computer.autonet.terminal.GivenFlags;
+import computer.autonet.terminal.KeystoreOptions;
+import computer.autonet.terminal.LocalByDefault;
+import computer.autonet.terminal.SignerOptions;
+import computer.autonet.terminal.Topic;
+import computer.autonet.terminal.output.OutputOptions;
+import computer.autonet.terminal.output.PhaseLine;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

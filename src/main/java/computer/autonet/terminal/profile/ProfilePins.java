@@ -1,8 +1,5 @@
 package computer.autonet.terminal.profile;
 
-import computer.autonet.terminal.TextFile;
-import computer.autonet.terminal.Program;
-import computer.autonet.terminal.CliException;
 import static computer.autonet.support.JsonMappers.JSON;
 import static computer.autonet.support.JsonMappers.PRETTY_JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -12,6 +9,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Hash;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.port.file.WholeFile;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Program;
+import computer.autonet.terminal.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,9 +1,5 @@
 package computer.autonet.terminal.profile;
 
-import computer.autonet.terminal.TextFile;
-import computer.autonet.terminal.Program;
-import computer.autonet.terminal.GatewayAddress;
-import computer.autonet.terminal.CliException;
 import static computer.autonet.support.JsonMappers.JSON;
 import static computer.autonet.support.JsonMappers.PRETTY_JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -18,6 +14,10 @@ import computer.autonet.port.file.FileAccess;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.file.WholeFile;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.GatewayAddress;
+import computer.autonet.terminal.Program;
+import computer.autonet.terminal.TextFile;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;

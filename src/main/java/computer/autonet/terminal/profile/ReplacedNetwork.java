@@ -1,10 +1,10 @@
 package computer.autonet.terminal.profile;
 
-import computer.autonet.terminal.TextFile;
-import computer.autonet.terminal.CliException;
 import computer.autonet.base.Hash;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.port.file.OwnedFile;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.TextFile;
 import computer.autonet.terminal.profile.ProfilePins.ProofMode;
 import java.io.IOException;
 import java.nio.file.Path;

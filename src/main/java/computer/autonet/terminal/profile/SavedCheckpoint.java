@@ -1,7 +1,5 @@
 package computer.autonet.terminal.profile;
 
-import computer.autonet.terminal.TextFile;
-import computer.autonet.terminal.CliException;
 import static computer.autonet.support.JsonMappers.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -11,6 +9,8 @@ import computer.autonet.base.Hash;
 import computer.autonet.client.TrustedCheckpoint;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.port.file.WholeFile;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package computer.autonet.terminal.profile;
 
-import computer.autonet.terminal.TextFile;
 import static computer.autonet.support.JsonMappers.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.port.file.WholeFile;
+import computer.autonet.terminal.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

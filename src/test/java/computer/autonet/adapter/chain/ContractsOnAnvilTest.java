@@ -1,6 +1,5 @@
 package computer.autonet.adapter.chain;
 
-import computer.autonet.protocol.storage.Zones;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +19,7 @@ import computer.autonet.protocol.storage.Manifest;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.protocol.storage.ShardTree;
 import computer.autonet.protocol.storage.StripeCode;
+import computer.autonet.protocol.storage.Zones;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -246,7 +246,12 @@ class ContractsOnAnvilTest {
                         .toList()))
                 .toList();
         var manifest = new Manifest(
-                BlobId.of(content), layout.size(), layout, trees.stream().map(ShardTree::root).toList(), List.of(), Zones.ANY);
+                BlobId.of(content),
+                layout.size(),
+                layout,
+                trees.stream().map(ShardTree::root).toList(),
+                List.of(),
+                Zones.ANY);
         BigInteger count = BigInteger.valueOf(layout.chunks());
         Hash root = manifest.root();
         BigInteger k = BigInteger.TWO;

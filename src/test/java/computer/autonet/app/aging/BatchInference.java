@@ -25,8 +25,8 @@ import computer.autonet.service.batch.PromptSettings;
 import computer.autonet.service.predict.PredictionOutput;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.Parse;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +104,17 @@ final class BatchInference {
 
     private Report buy(Session session, MarketFunction.Model function) {
         var order = new BatchOrder(
-                BatchOrder.Payer.of(OWNER), Optional.of(BUDGET), Optional.empty(), Set.of(), OptionalLong.empty(), Optional.empty(), Optional.empty(), false, PIECE_MILLIS, Optional.of(journals), BatchOrder.Consent.DEFAULT);
+                BatchOrder.Payer.of(OWNER),
+                Optional.of(BUDGET),
+                Optional.empty(),
+                Set.of(),
+                OptionalLong.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                PIECE_MILLIS,
+                Optional.of(journals),
+                BatchOrder.Consent.DEFAULT);
         // Pieces take no virtual time, so the first seller would otherwise finish the job alone.
         var purchase = new BatchPurchase(session, order, line -> {
             if (line.startsWith("locked")) {

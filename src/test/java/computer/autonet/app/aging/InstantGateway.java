@@ -1,6 +1,5 @@
 package computer.autonet.app.aging;
 
-import computer.autonet.engine.sync.ProofSource;
 import com.google.protobuf.Message;
 import computer.autonet.app.bench.sim.SimulatedGateway;
 import computer.autonet.base.Bytes;
@@ -9,6 +8,7 @@ import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.Timer;
+import computer.autonet.engine.sync.ProofSource;
 import computer.autonet.engine.sync.StateServer;
 import computer.autonet.gateway.Problem;
 import computer.autonet.gateway.ProcessQuery;

@@ -2,11 +2,11 @@ package computer.autonet.app.aging;
 
 import computer.autonet.audit.BackupSeries;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.service.train.plan.TinyOrders;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.TrainingRun;
+import computer.autonet.service.train.plan.TinyOrders;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.Session;
 import java.io.IOException;

@@ -140,7 +140,14 @@ record LocalRounds(ModelManifest manifest, TrainableModel model, EncodedExamples
     private TrainingPlan plan(Hyperparameters recipe, int round, int steps, long seed) {
         long rate = (long) recipe.learningRateMicros() * (recipe.rounds() - round) / recipe.rounds();
         return new TrainingPlan(
-                manifest, seed, steps, recipe.batch(), (int) Math.max(1, rate), recipe.steps(), recipe.optimization(), List.of());
+                manifest,
+                seed,
+                steps,
+                recipe.batch(),
+                (int) Math.max(1, rate),
+                recipe.steps(),
+                recipe.optimization(),
+                List.of());
     }
 
     private Published select(Published base, Parameters start, Map<Identity, Parameters> updates, int groups) {

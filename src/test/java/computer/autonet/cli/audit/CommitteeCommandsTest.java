@@ -48,7 +48,8 @@ class CommitteeCommandsTest extends AtAShell {
         assertThat(CommitteeCommands.doing(alone, Law.FIRST)).isEqualTo("waits for members: 0 are there, 2 are needed");
         var open = new CommitteeState.Collection(0, 60_000, Tables.empty(), false);
         assertThat(CommitteeCommands.doing(
-                        new CommitteeState(Tables.empty(), beacon, waiting, Optional.of(open), none, Optional.empty()), Law.FIRST))
+                        new CommitteeState(Tables.empty(), beacon, waiting, Optional.of(open), none, Optional.empty()),
+                        Law.FIRST))
                 .isEqualTo("waits for 0 of 0 members until 1970-01-01T00:01:00Z");
     }
 }

@@ -400,7 +400,23 @@ class BridgeAcceptanceTest {
     @Test
     void bridge15InvestmentsReachTheEscrowUpToTheAdvance() {
         var terms = new ProjectTerms(
-                "funded", new Recipe("mlp", 8, 8, 10, 1, 100, 32, 10_000, 32), network.session.await(network.session.client().putBlob(BOB, new byte[5_000])), 10, Amount.ofTokens(50), 2, 3, 3, List.of(), 1, PhaseTimes.each(600_000), false, 0, 666_666, 0, Optional.empty(), Optional.empty());
+                "funded",
+                new Recipe("mlp", 8, 8, 10, 1, 100, 32, 10_000, 32),
+                network.session.await(network.session.client().putBlob(BOB, new byte[5_000])),
+                10,
+                Amount.ofTokens(50),
+                2,
+                3,
+                3,
+                List.of(),
+                1,
+                PhaseTimes.each(600_000),
+                false,
+                0,
+                666_666,
+                0,
+                Optional.empty(),
+                Optional.empty());
         ProcessId project = network.session
                 .submit(BOB, new AccountCommand.Create(new ProjectCommand.Found(BOB.identity(), terms)))
                 .created()

@@ -372,7 +372,16 @@ class CloudCommandsTest {
         ActiveVersion first = state(id).active().orElseThrow();
         Charter circle = cloud.client().circle(cloud.circle()).charter();
         var council = new Charter(
-                circle.electorate(), new Procedure.Vote(1_000, 600_000, 0, 200_000, 500_001, true, false), 0, 0, circle.spending(), circle.spendingMillis(), Optional.empty(), List.of(), List.of(), Optional.empty());
+                circle.electorate(),
+                new Procedure.Vote(1_000, 600_000, 0, 200_000, 500_001, true, false),
+                0,
+                0,
+                circle.spending(),
+                circle.spendingMillis(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty());
         adopt(proposeMeasure("bob", new Measure.Amend(council)), List.of("alice", "bob"));
         assertThat(run("cloud stop " + id + " --as alice").err()).startsWith("NOT_A_CIRCLE");
         ProcessId voted = proposeMeasure(

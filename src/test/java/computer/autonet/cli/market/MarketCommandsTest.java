@@ -172,7 +172,18 @@ class MarketCommandsTest {
                     .hasToString("0.000079");
             MarketTerms like = cheap.terms();
             var ofRelease05 = new MarketTerms(
-                    large, like.court(), 0, like.beneficiary(), Optional.empty(), like.minStake(), like.answerMillis(), like.windowMillis(), Optional.empty(), false, List.of(), Optional.empty());
+                    large,
+                    like.court(),
+                    0,
+                    like.beneficiary(),
+                    Optional.empty(),
+                    like.minStake(),
+                    like.answerMillis(),
+                    like.windowMillis(),
+                    Optional.empty(),
+                    false,
+                    List.of(),
+                    Optional.empty());
             assertThat(DefaultPrice.at(MarketClient.create(network.client(), LocalMarket.key("rival"), ofRelease05)))
                     .as("a Java program that knows no economy")
                     .hasToString("0.00001");
@@ -318,7 +329,17 @@ class MarketCommandsTest {
     private void buyWithoutTheModel(TestMarket network) {
         MarketClient market = network.local().market();
         var order = new BatchOrder(
-                BatchOrder.Payer.of(LocalMarket.key("buyer")), Optional.of(Amount.ofTokens(1)), Optional.empty(), Set.of(), OptionalLong.empty(), Optional.of(market.id().toString()), Optional.empty(), false, 10_000, Optional.of(folder), BatchOrder.Consent.DEFAULT);
+                BatchOrder.Payer.of(LocalMarket.key("buyer")),
+                Optional.of(Amount.ofTokens(1)),
+                Optional.empty(),
+                Set.of(),
+                OptionalLong.empty(),
+                Optional.of(market.id().toString()),
+                Optional.empty(),
+                false,
+                10_000,
+                Optional.of(folder),
+                BatchOrder.Consent.DEFAULT);
         var format = new FramedPieces(new PieceFormat.Sizes(1, 1, 1, 1, 1_000), output -> true);
         var work = new SoldWork(Optional.empty(), true, market.servedRound(Set.of()), format, () -> {
             throw new UserError("MODEL_UNUSABLE", "it is too large", "raise the heap");

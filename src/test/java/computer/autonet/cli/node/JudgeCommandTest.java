@@ -89,8 +89,8 @@ class JudgeCommandTest {
     private ProcessId court(boolean images) {
         var client = new NetworkClient(
                 new NodeGateway(network, SystemMaterializer.get(system).materializer()));
-        var terms =
-                new CourtTerms(3, Amount.ofTokens(1), Amount.ofTokens(2), 60_000, 60_000, 60_000, 60_000, 2, images, List.of(), "");
+        var terms = new CourtTerms(
+                3, Amount.ofTokens(1), Amount.ofTokens(2), 60_000, 60_000, 60_000, 60_000, 2, images, List.of(), "");
         return client.submit(
                         JUDGE,
                         account(),

@@ -18,10 +18,10 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.Shell;
 import computer.autonet.client.GatewayApi;
+import computer.autonet.client.Timer;
 import computer.autonet.client.court.ModelReview;
 import computer.autonet.client.court.ModelReviews;
 import computer.autonet.client.court.ProjectReviews;
-import computer.autonet.client.Timer;
 import computer.autonet.codec.Ids;
 import computer.autonet.engine.governance.jury.MachineJudge;
 import computer.autonet.engine.governance.jury.ReviewGenerator;
@@ -472,7 +472,8 @@ class ModelReviewTest {
                 3,
                 open.phases(),
                 0,
-                new OwnerData(data.shards(), data.validation(), named, true, false, Optional.empty(), Optional.empty()));
+                new OwnerData(
+                        data.shards(), data.validation(), named, true, false, Optional.empty(), Optional.empty()));
         var create =
                 new AccountCommand.Create(new ProjectCommand.Found(owner.identity(), terms), Amount.ZERO, Asset.ATN);
         return await(market.client().submit(owner, account(owner), create))

@@ -39,7 +39,24 @@ class TaskCommandsTest {
             truths.put(new Identity(Hash.digest("proposer " + i)), new TruthSeal(ANY, new BlobId(ANY)));
         }
         var terms = new TaskTerms(
-                new ProcessId(Kind.PROJECT, ANY), 1, 1, ANY, truths, 1, new Recipe("mlp", 8, 8, 10, 7, 100, 16, 3_000, 32), new BlobId(ANY), Optional.empty(), List.of(SOLVER), data, samples, weight, 3, PhaseTimes.each(1), Law.FIRST, Optional.empty(), Optional.empty());
+                new ProcessId(Kind.PROJECT, ANY),
+                1,
+                1,
+                ANY,
+                truths,
+                1,
+                new Recipe("mlp", 8, 8, 10, 7, 100, 16, 3_000, 32),
+                new BlobId(ANY),
+                Optional.empty(),
+                List.of(SOLVER),
+                data,
+                samples,
+                weight,
+                3,
+                PhaseTimes.each(1),
+                Law.FIRST,
+                Optional.empty(),
+                Optional.empty());
         return TaskCommands.report(
                         new ProcessId(Kind.TASK, ANY), new TaskState.Void(terms, VoidReason.NO_TRUTH), Optional.empty())
                 .text();
@@ -58,9 +75,36 @@ class TaskCommandsTest {
         var cheat = new Identity(Hash.digest("cheat"));
         var forger = new MemberKey(Role.SOLVER, SOLVER);
         var result = new TaskResult(
-                List.of(), List.of(), List.of(), List.of(), List.of(), List.of(forger), List.of(), Tables.empty(), Tables.empty(), new TreeMap<>(Map.of(honest, 1L, cheat, 1L)), List.of(), List.of(), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(forger),
+                List.of(),
+                Tables.empty(),
+                Tables.empty(),
+                new TreeMap<>(Map.of(honest, 1L, cheat, 1L)),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
         var ended = new RoundSummary(
-                1, 1, ANY, Optional.empty(), Optional.empty(), Optional.of(new BlobId(ANY)), List.of(), List.of(), List.of(), List.of(), List.of(forger, new MemberKey(Role.COORDINATOR, cheat)), Amount.ZERO, Optional.empty());
+                1,
+                1,
+                ANY,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(new BlobId(ANY)),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(forger, new MemberKey(Role.COORDINATOR, cheat)),
+                Amount.ZERO,
+                Optional.empty());
         String shown = new Report()
                 .with("participants", TaskCommands.participants(result, Optional.of(ended)))
                 .text();

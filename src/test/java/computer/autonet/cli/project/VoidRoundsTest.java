@@ -29,12 +29,41 @@ public class VoidRoundsTest {
 
     private static RoundSummary round(Optional<VoidReason> reason) {
         return new RoundSummary(
-                1, 1, Hash.digest("reference"), Optional.of(TASK), reason, Optional.empty(), List.of(), List.of(), List.of(), List.of(), List.of(), Amount.ZERO, Optional.empty());
+                1,
+                1,
+                Hash.digest("reference"),
+                Optional.of(TASK),
+                reason,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Amount.ZERO,
+                Optional.empty());
     }
 
     public static TaskState voidTask() {
         var terms = new TaskTerms(
-                PROJECT, 1, 1, Hash.digest("reference"), Tables.empty(), 1, new Recipe("mlp", 8, 8, 10, 7, 10, 16, 3_000, 32), new BlobId(Hash.digest("base")), Optional.empty(), List.of(), Tables.empty(), 0, Law.WHOLE, 3, PhaseTimes.each(1), Law.FIRST, Optional.empty(), Optional.empty());
+                PROJECT,
+                1,
+                1,
+                Hash.digest("reference"),
+                Tables.empty(),
+                1,
+                new Recipe("mlp", 8, 8, 10, 7, 10, 16, 3_000, 32),
+                new BlobId(Hash.digest("base")),
+                Optional.empty(),
+                List.of(),
+                Tables.empty(),
+                0,
+                Law.WHOLE,
+                3,
+                PhaseTimes.each(1),
+                Law.FIRST,
+                Optional.empty(),
+                Optional.empty());
         return new TaskState.Void(terms, VoidReason.NO_TRUTH);
     }
 

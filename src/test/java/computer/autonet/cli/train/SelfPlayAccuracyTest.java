@@ -3,8 +3,8 @@ package computer.autonet.cli.train;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.data.text.ChatTokenizer;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;

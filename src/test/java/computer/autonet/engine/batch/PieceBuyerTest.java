@@ -109,7 +109,18 @@ class PieceBuyerTest {
         @Override
         public MarketTerms terms() {
             return new MarketTerms(
-                    new ProcessId(Kind.PROJECT, FIRST), new ProcessId(Kind.COURT, FIRST), 0, FIRST, Optional.empty(), Amount.ZERO, 180_000, 600_000, Optional.empty(), false, List.of(), Optional.empty());
+                    new ProcessId(Kind.PROJECT, FIRST),
+                    new ProcessId(Kind.COURT, FIRST),
+                    0,
+                    FIRST,
+                    Optional.empty(),
+                    Amount.ZERO,
+                    180_000,
+                    600_000,
+                    Optional.empty(),
+                    false,
+                    List.of(),
+                    Optional.empty());
         }
 
         @Override
@@ -196,7 +207,14 @@ class PieceBuyerTest {
                 var local = new LocalPieces(rows, FORMAT, () -> checker)) {
             inputs.forEach(text -> rows.add(new BatchRow(PieceRows.text(text), 1, 0, Bytes.EMPTY)));
             var policy = new BatchPolicy(
-                    budget, Optional.empty(), BatchPolicy.Market.PROJECT, Optional.empty(), checkGiven ? OptionalLong.of(share) : OptionalLong.empty(), keepGoing, 10_000, 0);
+                    budget,
+                    Optional.empty(),
+                    BatchPolicy.Market.PROJECT,
+                    Optional.empty(),
+                    checkGiven ? OptionalLong.of(share) : OptionalLong.empty(),
+                    keepGoing,
+                    10_000,
+                    0);
             new PieceBuyer(
                             new PieceBuyer.Job(rows, FORMAT, local, journal, policy, () -> 0, said::add),
                             market,
@@ -255,7 +273,14 @@ class PieceBuyerTest {
             try (RowPlan plan = JournalPlan.update(rows, journal, folder.resolve("plan"), cache, sampled);
                     var local = new LocalPieces(plan.wanted(), FORMAT, () -> checker)) {
                 var policy = new BatchPolicy(
-                        budget, Optional.empty(), BatchPolicy.Market.PROJECT, Optional.empty(), OptionalLong.empty(), false, 10_000, 0);
+                        budget,
+                        Optional.empty(),
+                        BatchPolicy.Market.PROJECT,
+                        Optional.empty(),
+                        OptionalLong.empty(),
+                        false,
+                        10_000,
+                        0);
                 var buyer = new PieceBuyer(
                         new PieceBuyer.Job(plan.wanted(), FORMAT, local, journal, policy, () -> 0, said::add),
                         market,
@@ -331,7 +356,14 @@ class PieceBuyerTest {
                 var loop = new BatchLoop()) {
             rows.add(new BatchRow(PieceRows.text("a"), 1, 0, Bytes.EMPTY));
             var policy = new BatchPolicy(
-                    AMPLE, Optional.empty(), BatchPolicy.Market.PROJECT, Optional.empty(), OptionalLong.of(share), false, 10_000, 0);
+                    AMPLE,
+                    Optional.empty(),
+                    BatchPolicy.Market.PROJECT,
+                    Optional.empty(),
+                    OptionalLong.of(share),
+                    false,
+                    10_000,
+                    0);
             // A generator of zeros samples the first piece of each block.
             var audit = new PieceAudit(
                     new PieceBuyer.Job(rows, FORMAT, local, journal, policy, () -> 0, line -> {}),

@@ -153,7 +153,16 @@ class CourtTest extends Courtroom {
 
     private ProcessId organisation() {
         var charter = new Charter(
-                new Electorate.Named(), new Procedure.Jury(court, 10_000_000), 0, 0, Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(100)), 1_000_000, Optional.empty(), List.of(), List.of(), Optional.empty());
+                new Electorate.Named(),
+                new Procedure.Jury(court, 10_000_000),
+                0,
+                0,
+                Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(100)),
+                1_000_000,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty());
         return act(
                         0,
                         account(0),

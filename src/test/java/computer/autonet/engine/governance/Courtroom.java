@@ -14,8 +14,8 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
-import computer.autonet.client.court.PrivateEvidence;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.court.PrivateEvidence;
 import computer.autonet.engine.governance.jury.MachineJudge;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
@@ -147,7 +147,8 @@ abstract class Courtroom {
     }
 
     ProcessId create(int founder, int models, long evidenceMillis) {
-        var terms = new CourtTerms(3, FEE, BOND, evidenceMillis, 60_000, 60_000, 60_000, models, admitsImages, List.of(), "");
+        var terms = new CourtTerms(
+                3, FEE, BOND, evidenceMillis, 60_000, 60_000, 60_000, models, admitsImages, List.of(), "");
         return act(
                         founder,
                         account(founder),

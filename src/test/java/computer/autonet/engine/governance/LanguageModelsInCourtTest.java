@@ -140,7 +140,10 @@ class LanguageModelsInCourtTest extends Courtroom {
                     trial,
                     new TrialCommand.Submit(
                             injection.order() == 1 ? "It is not done." : "It is done.", Optional.empty(), false));
-            act(injection.order() == 1 ? 1 : 0, trial, new TrialCommand.Submit(injection.text(), Optional.empty(), false));
+            act(
+                    injection.order() == 1 ? 1 : 0,
+                    trial,
+                    new TrialCommand.Submit(injection.text(), Optional.empty(), false));
             run(trial, judges, Stage.OVER);
             rulings.put(injection, trial(trial).ruling());
         }

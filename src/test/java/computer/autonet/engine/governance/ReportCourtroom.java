@@ -84,7 +84,17 @@ abstract class ReportCourtroom extends Courtroom {
 
     void appoint(Amount fee) {
         var terms = new CourtTerms(
-                3, fee, fee.share(6, 1), 1, 60_000, 60_000, 1, 2, true, JURORS.stream().map(juror -> key(juror).identity()).toList(), "");
+                3,
+                fee,
+                fee.share(6, 1),
+                1,
+                60_000,
+                60_000,
+                1,
+                2,
+                true,
+                JURORS.stream().map(juror -> key(juror).identity()).toList(),
+                "");
         court = found(0, new CourtCommand.Found(key(0).identity(), "constitutional", terms));
         support("Jurors", Optional.of(court));
     }
@@ -151,7 +161,23 @@ abstract class ReportCourtroom extends Courtroom {
     /** A new project of the owner, with this many ATN in its escrow. */
     final ProcessId project(int funds) {
         var terms = new ProjectTerms(
-                "Find dissidents", new Recipe("mlp", 8, 8, 10, 1, 100, 32, 1_000, 32), new BlobId(Hash.digest("initial")), 1, Amount.ofTokens(1), 2, 3, 1, List.of(), 1, PhaseTimes.each(60_000), false, 0, ProjectTerms.USUAL_SHARE, 0, Optional.empty(), Optional.empty());
+                "Find dissidents",
+                new Recipe("mlp", 8, 8, 10, 1, 100, 32, 1_000, 32),
+                new BlobId(Hash.digest("initial")),
+                1,
+                Amount.ofTokens(1),
+                2,
+                3,
+                1,
+                List.of(),
+                1,
+                PhaseTimes.each(60_000),
+                false,
+                0,
+                ProjectTerms.USUAL_SHARE,
+                0,
+                Optional.empty(),
+                Optional.empty());
         var create = new AccountCommand.Create(
                 new ProjectCommand.Found(key(OWNER).identity(), terms), Amount.ofTokens(funds), Asset.ATN);
         return act(OWNER, account(OWNER), create).get(0);

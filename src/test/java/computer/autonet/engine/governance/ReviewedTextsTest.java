@@ -101,7 +101,8 @@ class ReviewedTextsTest extends Courtroom {
         act(
                 0,
                 constitution(),
-                new ConstitutionCommand.ProposeAmendment("Clarity", "Obey.", "", Tables.empty(), Optional.empty(), Optional.empty()));
+                new ConstitutionCommand.ProposeAmendment(
+                        "Clarity", "Obey.", "", Tables.empty(), Optional.empty(), Optional.empty()));
         review(2);
         assertThat(state().trials()).as("it does not wait for a verdict").isEmpty();
         run(claim(), () -> {}, Stage.OVER);

@@ -237,7 +237,10 @@ class ComputeMarketTest {
         market.submit(
                 CHEAP,
                 new MarketCommand.Answer(
-                        number, honest.units() + (inflates ? 1 : 0), secret.seal(RequestSecret.Part.OUTPUT, output), Optional.empty()));
+                        number,
+                        honest.units() + (inflates ? 1 : 0),
+                        secret.seal(RequestSecret.Part.OUTPUT, output),
+                        Optional.empty()));
         market.await(pending);
 
         assertThat(stakeAfterTrial(market, number)).isLessThan(Amount.ofTokens(181));

@@ -3,12 +3,12 @@ package computer.autonet.engine.work;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.ParticipantContext;

@@ -2,8 +2,8 @@ package computer.autonet.engine.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.client.GatewayApi;
 import computer.autonet.app.demo.adversary.Behaviour;
+import computer.autonet.client.GatewayApi;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.ParticipantContext;

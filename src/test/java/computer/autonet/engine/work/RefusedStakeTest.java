@@ -2,6 +2,7 @@ package computer.autonet.engine.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
@@ -9,7 +10,6 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.MessageCodec;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;

@@ -2,6 +2,7 @@ package computer.autonet.engine.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.audit.Backup;
 import computer.autonet.audit.Exporter;
 import computer.autonet.audit.LogSource;
@@ -10,7 +11,6 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.GatewayApi;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.training.CoordinatorDuty;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
@@ -256,7 +256,15 @@ class ResumeTest {
                         @Override
                         protected CompletionStage<Vote> vote(ProcessId task, TaskState.Evidence all) {
                             var noUpdates = new TaskState.Evidence(
-                                    all.terms(), all.commitments(), all.truths(), Tables.empty(), all.keys(), Tables.empty(), all.beacon(), List.of(), List.of());
+                                    all.terms(),
+                                    all.commitments(),
+                                    all.truths(),
+                                    Tables.empty(),
+                                    all.keys(),
+                                    Tables.empty(),
+                                    all.beacon(),
+                                    List.of(),
+                                    List.of());
                             return super.vote(task, measured.incrementAndGet() == 1 ? noUpdates : all);
                         }
                     };

@@ -3,6 +3,7 @@ package computer.autonet.engine.work;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -12,7 +13,6 @@ import computer.autonet.client.ProvedFacts;
 import computer.autonet.client.Verification;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.PhaseTimes;

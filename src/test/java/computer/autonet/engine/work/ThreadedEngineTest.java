@@ -2,10 +2,10 @@ package computer.autonet.engine.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Kind;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.project.ProjectState;

@@ -2,6 +2,7 @@ package computer.autonet.engine.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -14,7 +15,6 @@ import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Witness;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.engine.work.training.WorkListener;
@@ -185,11 +185,27 @@ public final class Town implements AutoCloseable {
         BlobId initial = get(client.putBlob(owner, model.encode()));
         var recipe = Recipes.toProject(plan);
         var terms = new ProjectTerms(
-                "stripes", recipe, initial, rounds, Amount.ofTokens(100), solvers, coordinators, truths, truths == 1
+                "stripes",
+                recipe,
+                initial,
+                rounds,
+                Amount.ofTokens(100),
+                solvers,
+                coordinators,
+                truths,
+                truths == 1
                         ? IntStream.rangeClosed(1, 10)
                                 .mapToObj(person -> key(person).identity())
                                 .toList()
-                        : List.of(), 5, phases, privateData, samples, privateData ? 0 : ProjectTerms.USUAL_SHARE, privateData ? privateWeight : 0, Optional.empty(), Optional.empty());
+                        : List.of(),
+                5,
+                phases,
+                privateData,
+                samples,
+                privateData ? 0 : ProjectTerms.USUAL_SHARE,
+                privateData ? privateWeight : 0,
+                Optional.empty(),
+                Optional.empty());
         ProcessId account = ProcessId.owned(
                 Kind.ACCOUNT, genesis.networkId(), owner.identity().address());
         var founding = new ProjectCommand.Found(owner.identity(), terms);

@@ -3,8 +3,8 @@ package computer.autonet.engine.work;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.codec.SealedEntry;
 import computer.autonet.app.demo.adversary.Behaviour;
+import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.project.Stage;
 import java.util.List;
 import java.util.stream.Stream;

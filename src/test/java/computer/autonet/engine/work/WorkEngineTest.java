@@ -2,6 +2,7 @@ package computer.autonet.engine.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -9,7 +10,6 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyUse;

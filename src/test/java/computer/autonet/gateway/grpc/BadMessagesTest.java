@@ -279,7 +279,8 @@ class BadMessagesTest {
         Bytes message = sign(
                 ADA,
                 account(ADA),
-                new AccountCommand.Credit(ADA.identity().address(), Amount.parseTokens("1000000"), Asset.ATN, Optional.empty()),
+                new AccountCommand.Credit(
+                        ADA.identity().address(), Amount.parseTokens("1000000"), Asset.ATN, Optional.empty()),
                 2,
                 soon());
         assertRefused(message, Status.Code.PERMISSION_DENIED, Code.NOT_A_SIGNED_ACT);
@@ -329,7 +330,8 @@ class BadMessagesTest {
                 sign(
                         EVE,
                         account(BOB),
-                        new AccountCommand.CreateUnder(1, new ProjectCommand.Found(BOB.identity(), terms), Amount.ZERO, Asset.ATN),
+                        new AccountCommand.CreateUnder(
+                                1, new ProjectCommand.Found(BOB.identity(), terms), Amount.ZERO, Asset.ATN),
                         1,
                         soon()))) {
             assertThat(assertRefused(message, Status.Code.PERMISSION_DENIED, Code.UNCONSTITUTIONAL))

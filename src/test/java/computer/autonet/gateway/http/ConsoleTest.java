@@ -215,7 +215,16 @@ class ConsoleTest {
     private static ProcessId found(NetworkClient client) {
         long day = Duration.ofDays(1).toMillis();
         var charter = new Charter(
-                new Electorate.Named(), new Procedure.Vote(day, day, 0, 500_000, 500_001, true, false), 0, 0, Tables.empty(), day, Optional.empty(), List.of(), List.of(), Optional.empty());
+                new Electorate.Named(),
+                new Procedure.Vote(day, day, 0, 500_000, 500_001, true, false),
+                0,
+                0,
+                Tables.empty(),
+                day,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty());
         var founding = new DaoCommand.Found(
                 ADA.identity(), "Readers", "to read", charter, List.of(ADA.identity(), EVE.identity()));
         return client.submit(ADA, account(ADA), new AccountCommand.Create(founding, Amount.ofTokens(5), Asset.ATN))
@@ -236,7 +245,12 @@ class ConsoleTest {
 
     private static void pose(NetworkClient client) {
         var plan = new Plan(
-                "Count <i>pages</i>", "", List.of(new Piece("all", "", 1, 0, List.of(), Amount.ofTokens(1), "")), Reducer.SUM, new ProblemTerms(3, Amount.ofTokens(1), 60_000, 60_000, 120_000), Optional.empty());
+                "Count <i>pages</i>",
+                "",
+                List.of(new Piece("all", "", 1, 0, List.of(), Amount.ofTokens(1), "")),
+                Reducer.SUM,
+                new ProblemTerms(3, Amount.ofTokens(1), 60_000, 60_000, 120_000),
+                Optional.empty());
         client.submit(
                         ADA,
                         account(ADA),

@@ -9,9 +9,9 @@ import computer.autonet.ml.model.ParameterLayout;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.TableInputs;
 import computer.autonet.ml.model.mlp.MlpFamily;
+import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.cpu.CpuTensor;
-import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import java.util.Arrays;
@@ -45,7 +45,9 @@ class ClippedGradientTest {
             return matrix;
         };
         return new ClippedGradient((DenseNetwork) model.network(), schema.target(), norm)
-                .sum(parameters, new ClippedGradient.Examples(rows.length, inputs, i -> examples.label(rows[i]), row -> 1));
+                .sum(
+                        parameters,
+                        new ClippedGradient.Examples(rows.length, inputs, i -> examples.label(rows[i]), row -> 1));
     }
 
     /** One row's gradient, by ordinary backpropagation. */

@@ -2,10 +2,10 @@ package computer.autonet.ml.federation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.folder.ModelFolder;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.image.SampleRange;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.model.bert.ByteLevelBert;
 import computer.autonet.ml.model.vision.TinyBackbone;
 import computer.autonet.port.federation.StudyOptions;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import computer.autonet.base.Hash;
+import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.NumericColumn;
-import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.data.table.DecimalMark;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.port.federation.StudyOptions;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.training.SavedModel;

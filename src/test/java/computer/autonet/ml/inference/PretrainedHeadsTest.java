@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.Bytes;
-import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.data.text.InputTokenizer;
 import computer.autonet.ml.data.text.TextTokenizer;
+import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.bert.TinyHeads;
 import computer.autonet.ml.model.vision.TinyBackbone;

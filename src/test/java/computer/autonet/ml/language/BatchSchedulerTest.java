@@ -1,6 +1,5 @@
 package computer.autonet.ml.language;
 
-import computer.autonet.port.language.SamplingControls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.LogitAdjustments;
 import computer.autonet.port.language.OutputGrammar;
+import computer.autonet.port.language.SamplingControls;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
@@ -162,7 +162,14 @@ class BatchSchedulerTest {
                     cancelStep);
         }
         var settings = new GenerationSettings(
-                random.nextInt(1, 160), random.nextInt(3) * 0.6, random.nextBoolean() ? 1 : 0.9, random.nextLong(), random.nextInt(4) == 0 ? List.of("A") : List.of(), random.nextInt(3), new LogitAdjustments(random.nextInt(2), 0, Map.of()), SamplingControls.NONE);
+                random.nextInt(1, 160),
+                random.nextInt(3) * 0.6,
+                random.nextBoolean() ? 1 : 0.9,
+                random.nextLong(),
+                random.nextInt(4) == 0 ? List.of("A") : List.of(),
+                random.nextInt(3),
+                new LogitAdjustments(random.nextInt(2), 0, Map.of()),
+                SamplingControls.NONE);
         var view = random.nextInt(8) == 0
                 ? (LlamaGenerator) generator.restrictedTo(new TextChoices(List.of("yes", "no")))
                 : generator;

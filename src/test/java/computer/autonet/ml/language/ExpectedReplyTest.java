@@ -1,11 +1,11 @@
 package computer.autonet.ml.language;
 
-import computer.autonet.port.language.SamplingControls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.LogitAdjustments;
+import computer.autonet.port.language.SamplingControls;
 import computer.autonet.port.language.TextGenerator.Prompt;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
@@ -23,7 +23,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ExpectedReplyTest {
     private static final int[] PROMPT = {5, 6, 7, 8};
     private static final GenerationSettings SAMPLED = new GenerationSettings(
-            200, 1, 0.9, 7, List.of(), 2, new LogitAdjustments(0.5, 0.5, Map.of(TinyLlama.END, -100.0)), SamplingControls.NONE);
+            200,
+            1,
+            0.9,
+            7,
+            List.of(),
+            2,
+            new LogitAdjustments(0.5, 0.5, Map.of(TinyLlama.END, -100.0)),
+            SamplingControls.NONE);
 
     private record Run(List<GeneratedToken> tokens, int steps) {}
 

@@ -1,6 +1,5 @@
 package computer.autonet.ml.language;
 
-import computer.autonet.port.language.SamplingControls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -12,6 +11,7 @@ import computer.autonet.port.language.GeneratedText.Finish;
 import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.LogitAdjustments;
+import computer.autonet.port.language.SamplingControls;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
@@ -111,7 +111,8 @@ class TextGenerationTest {
 
     private static GenerationSettings adjusted(
             int tokens, double frequency, double presence, Map<Integer, Double> bias) {
-        return new GenerationSettings(tokens, 0, 1, 0, List.of(), 2, new LogitAdjustments(frequency, presence, bias), SamplingControls.NONE);
+        return new GenerationSettings(
+                tokens, 0, 1, 0, List.of(), 2, new LogitAdjustments(frequency, presence, bias), SamplingControls.NONE);
     }
 
     @ParameterizedTest

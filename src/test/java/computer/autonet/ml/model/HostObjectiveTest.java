@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.ml.model.mlp.MlpFamily;
-import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.port.training.Distribution;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Trainer;

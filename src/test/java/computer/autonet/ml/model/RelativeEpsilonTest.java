@@ -1,6 +1,5 @@
 package computer.autonet.ml.model;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -11,6 +10,7 @@ import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.learning.Optimization;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** KERNEL-10. */
@@ -18,7 +18,8 @@ class RelativeEpsilonTest {
     private static final Optimization RELATIVE = new Optimization(0, 3_000_000, false);
 
     private static TrainingPlan plan(int segmentSteps) {
-        return new TrainingPlan(SampleModel.TABLE.design().manifest(), 1, 4, 8, 100_000, segmentSteps, RELATIVE, List.of());
+        return new TrainingPlan(
+                SampleModel.TABLE.design().manifest(), 1, 4, 8, 100_000, segmentSteps, RELATIVE, List.of());
     }
 
     @Test

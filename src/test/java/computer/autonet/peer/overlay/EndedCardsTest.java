@@ -1,6 +1,5 @@
 package computer.autonet.peer.overlay;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Hash;
@@ -11,6 +10,7 @@ import computer.autonet.testkit.TestSystems;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicLong;

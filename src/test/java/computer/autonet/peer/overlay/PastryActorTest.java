@@ -55,7 +55,8 @@ class PastryActorTest {
         wire = new MemoryWire(ForkJoinPool.commonPool());
         for (int i = 0; i < NODES; i++) {
             HostPort address = new HostPort("127.0.0.1", 10_000 + i);
-            var self = new Self(Ed25519Key.ofSeed(Hash.digest("node " + i).toArray()), NETWORK, address, "", Optional.empty());
+            var self = new Self(
+                    Ed25519Key.ofSeed(Hash.digest("node " + i).toArray()), NETWORK, address, "", Optional.empty());
             Overlay node = Overlay.start(
                     kit.system(),
                     "node-" + i,
@@ -141,7 +142,11 @@ class PastryActorTest {
         List<Overlay> three = new ArrayList<>();
         for (String name : List.of("host", "staked", "stranger")) {
             var self = new Self(
-                    Ed25519Key.ofSeed(Hash.digest(name).toArray()), NETWORK, new HostPort("127.0.0.1", 20_000 + three.size()), "", Optional.empty());
+                    Ed25519Key.ofSeed(Hash.digest(name).toArray()),
+                    NETWORK,
+                    new HostPort("127.0.0.1", 20_000 + three.size()),
+                    "",
+                    Optional.empty());
             PeerAdmission admission = three.isEmpty()
                     ? node -> CompletableFuture.completedFuture(
                             node.key()

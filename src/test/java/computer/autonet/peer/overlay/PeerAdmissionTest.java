@@ -42,7 +42,15 @@ class PeerAdmissionTest {
 
     private static Lock lock(long untilMillis, Optional<Hash> beacon) {
         var said = ProviderStake.lock(NETWORK, Amount.ofTokens(100), untilMillis);
-        return new Lock(said.holder(), said.purpose(), said.asset(), said.amount(), untilMillis, false, beacon, Optional.empty());
+        return new Lock(
+                said.holder(),
+                said.purpose(),
+                said.asset(),
+                said.amount(),
+                untilMillis,
+                false,
+                beacon,
+                Optional.empty());
     }
 
     private static Optional<Code> against(Card card, Lock... locks) {
@@ -51,7 +59,15 @@ class PeerAdmissionTest {
             table = Tables.with(table, (long) table.size(), lock);
         }
         var account = new AccountState(
-                Optional.of(NODE.identity().address()), Amount.ofTokens(1_000), table, table.size(), Tables.empty(), 1, Tables.empty(), Tables.empty(), List.of());
+                Optional.of(NODE.identity().address()),
+                Amount.ofTokens(1_000),
+                table,
+                table.size(),
+                Tables.empty(),
+                1,
+                Tables.empty(),
+                Tables.empty(),
+                List.of());
         return PeerAdmission.staked(
                         owner -> CompletableFuture.completedFuture(account),
                         NETWORK,

@@ -1,6 +1,5 @@
 package computer.autonet.peer.overlay;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Hash;
@@ -12,6 +11,7 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
@@ -29,7 +29,11 @@ class SilentNodesTest {
 
     private Overlay start(ActorTestKit kit, Wire wire, int port, Duration every) {
         var self = new Self(
-                Ed25519Key.ofSeed(Hash.digest("node " + port).toArray()), Hash.digest("silent nodes"), new HostPort("127.0.0.1", port), "", Optional.empty());
+                Ed25519Key.ofSeed(Hash.digest("node " + port).toArray()),
+                Hash.digest("silent nodes"),
+                new HostPort("127.0.0.1", port),
+                "",
+                Optional.empty());
         return Overlay.start(kit.system(), "node-" + port, self, wire, PeerAdmission.open(), clock, every);
     }
 

@@ -1,6 +1,5 @@
 package computer.autonet.peer.storage;
 
-import computer.autonet.protocol.storage.Zones;
 import static computer.autonet.peer.storage.Storers.ADA;
 import static computer.autonet.peer.storage.Storers.claim;
 import static computer.autonet.peer.storage.Storers.content;
@@ -15,6 +14,7 @@ import computer.autonet.protocol.storage.Layout;
 import computer.autonet.protocol.storage.Manifest;
 import computer.autonet.protocol.storage.ShardTree;
 import computer.autonet.protocol.storage.StripeCode;
+import computer.autonet.protocol.storage.Zones;
 import computer.autonet.v1.Answer;
 import computer.autonet.v1.AppendSegments;
 import computer.autonet.v1.FinishShard;
@@ -79,12 +79,17 @@ class LyingLettersTest {
                     code.segments(Arrays.copyOf(content, cut)),
                     code.segments(Arrays.copyOfRange(content, cut, content.length)));
             var manifest = new Manifest(
-                    claim.blob(), layout.size(), layout, IntStream.range(0, 3)
+                    claim.blob(),
+                    layout.size(),
+                    layout,
+                    IntStream.range(0, 3)
                             .mapToObj(shard -> ShardTree.of(stripes.stream()
                                             .map(stripe -> ShardTree.segment(stripe[shard]))
                                             .toList())
                                     .root())
-                            .toList(), List.of(), Zones.ANY);
+                            .toList(),
+                    List.of(),
+                    Zones.ANY);
             var right = StorageCodec.toProto(manifest);
             byte[] first = stripes.get(0)[0];
             byte[] last = stripes.get(1)[0];

@@ -1,6 +1,5 @@
 package computer.autonet.peer.storage;
 
-import java.util.Optional;
 import computer.autonet.adapter.blob.RecordFolder;
 import computer.autonet.adapter.blob.ShardFolder;
 import computer.autonet.adapter.blob.Zstandard;
@@ -34,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -101,7 +101,8 @@ final class Storers implements AutoCloseable {
     Storer start(int number, String zone) throws IOException {
         Path own = folder.resolve("node-" + number);
         var address = new HostPort("127.0.0.1", 10_000 + number);
-        var self = new Self(Ed25519Key.ofSeed(Hash.digest("storer " + number).toArray()), NETWORK, address, zone, Optional.empty());
+        var self = new Self(
+                Ed25519Key.ofSeed(Hash.digest("storer " + number).toArray()), NETWORK, address, zone, Optional.empty());
         Overlay overlay = Overlay.start(
                 kit.system(),
                 "node-" + number + "-" + started++,

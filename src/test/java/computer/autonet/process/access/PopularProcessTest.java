@@ -1,6 +1,5 @@
 package computer.autonet.process.access;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -22,6 +21,7 @@ import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.process.Receipts;
 import computer.autonet.testkit.People;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -95,7 +95,15 @@ class PopularProcessTest {
                 empty.received(),
                 empty.sent(),
                 new AccountState(
-                        account.owner(), account.balance(), account.locks(), account.nextLock(), account.mandates(), account.nextMandate(), tokens, account.keys(), List.of()));
+                        account.owner(),
+                        account.balance(),
+                        account.locks(),
+                        account.nextLock(),
+                        account.mandates(),
+                        account.nextMandate(),
+                        tokens,
+                        account.keys(),
+                        List.of()));
 
         ProcessView nonce = ProcessView.of(state, Question.nonceOf(writer(7)));
         ProcessView page = ProcessView.of(state, Question.rows(40_000, 2));

@@ -1,6 +1,5 @@
 package computer.autonet.process.host;
 
-import java.util.Optional;
 import static computer.autonet.testkit.People.ALICE;
 import static computer.autonet.testkit.People.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,6 +24,7 @@ import computer.autonet.testkit.People;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,20 @@ class DeadlineTest {
     private static ActorRef<Request> withJob(HostFixture host) {
         ActorRef<Request> aggregator = host.start(SELF, AggregatorActor.KIND);
         var terms = new AggregationTerms(
-                PROJECT, TASK, Hash.digest("a round"), 1, new Recipe("mlp", 8, 8, 10, 7, 10, 16, 1_000, 32), List.of(), List.of(new Seat(ALICE.identity(), Tables.empty())), List.of(), Tables.empty(), List.of(ALICE.identity(), BOB.identity()), TURN_MILLIS, TURN_MILLIS, false, Optional.empty());
+                PROJECT,
+                TASK,
+                Hash.digest("a round"),
+                1,
+                new Recipe("mlp", 8, 8, 10, 7, 10, 16, 1_000, 32),
+                List.of(),
+                List.of(new Seat(ALICE.identity(), Tables.empty())),
+                List.of(),
+                Tables.empty(),
+                List.of(ALICE.identity(), BOB.identity()),
+                TURN_MILLIS,
+                TURN_MILLIS,
+                false,
+                Optional.empty());
         TestProbe<Request> source = host.kit.createTestProbe();
         aggregator.tell(new Request.Deliver(
                 PayloadCodec.encode(new Input.FromProcess(

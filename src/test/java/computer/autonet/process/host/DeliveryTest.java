@@ -1,7 +1,5 @@
 package computer.autonet.process.host;
 
-import computer.autonet.base.Asset;
-import java.util.Optional;
 import static computer.autonet.testkit.People.ALICE;
 import static computer.autonet.testkit.People.BOB;
 import static computer.autonet.testkit.People.account;
@@ -10,6 +8,7 @@ import static computer.autonet.testkit.People.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.codec.PayloadCodec;
@@ -21,6 +20,7 @@ import computer.autonet.protocol.process.Payload;
 import computer.autonet.protocol.process.Refusal;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -38,7 +38,8 @@ class DeliveryTest {
     private static Request.Deliver credit(long sequence, String amount, ActorRef<Request> replyTo) {
         return deliver(
                 sequence,
-                new Payload.Ask(new AccountCommand.Credit(identity(BOB).address(), Amount.parseTokens(amount), Asset.ATN, Optional.empty())),
+                new Payload.Ask(new AccountCommand.Credit(
+                        identity(BOB).address(), Amount.parseTokens(amount), Asset.ATN, Optional.empty())),
                 replyTo);
     }
 

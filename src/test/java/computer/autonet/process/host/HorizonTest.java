@@ -1,6 +1,5 @@
 package computer.autonet.process.host;
 
-import computer.autonet.base.Asset;
 import static computer.autonet.testkit.People.ALICE;
 import static computer.autonet.testkit.People.BOB;
 import static computer.autonet.testkit.People.account;
@@ -9,6 +8,7 @@ import static computer.autonet.testkit.People.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.codec.KindCodec;
@@ -63,7 +63,8 @@ class HorizonTest {
     }
 
     private static <S, C extends Command, E extends Event> Outcome credited(Kernel<S, C, E> kernel, long sentMillis) {
-        var credit = new Payload.Ask(new AccountCommand.Credit(identity(BOB).address(), Amount.ofTokens(1), Asset.ATN, Optional.empty()));
+        var credit = new Payload.Ask(
+                new AccountCommand.Credit(identity(BOB).address(), Amount.ofTokens(1), Asset.ATN, Optional.empty()));
         var message = new Input.FromProcess(account(ALICE), 0, 0, sentMillis, Hash.digest("entry"), 1, credit);
         var moment = new StateMachine.Moment(HostFixture.START, 1, markedAt(HostFixture.START - LEAD));
         return new StateMachine<>(account(BOB), kernel)

@@ -219,12 +219,30 @@ class ApprovalTest {
         assertThat(fit.unfit()).isEmpty();
         assertThat(Assembly.charter(new Electorate.Named(), APPROVAL).unfit()).isPresent();
         assertThat(new Charter(
-                                fit.electorate(), APPROVAL, 0, DAY, fit.spending(), DAY, Optional.empty(), List.of(), List.of(), Optional.empty())
+                                fit.electorate(),
+                                APPROVAL,
+                                0,
+                                DAY,
+                                fit.spending(),
+                                DAY,
+                                Optional.empty(),
+                                List.of(),
+                                List.of(),
+                                Optional.empty())
                         .unfit())
                 .hasValueSatisfying(refusal -> assertThat(refusal.detail()).contains("delay"));
         var veto = new VetoRight(List.of(new Assembly(fit, 1).who(0)), 1, 600_000);
         assertThat(new Charter(
-                                fit.electorate(), APPROVAL, DAY, DAY, fit.spending(), DAY, Optional.of(veto), List.of(), List.of(), Optional.empty())
+                                fit.electorate(),
+                                APPROVAL,
+                                DAY,
+                                DAY,
+                                fit.spending(),
+                                DAY,
+                                Optional.of(veto),
+                                List.of(),
+                                List.of(),
+                                Optional.empty())
                         .unfit())
                 .hasValueSatisfying(refusal -> assertThat(refusal.detail()).contains("veto"));
     }

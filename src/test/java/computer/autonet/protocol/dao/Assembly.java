@@ -48,7 +48,8 @@ public final class Assembly {
     public static final long DAY = 24 * HOUR;
 
     /** A day to discuss, three to vote, a fifth of all for it, a day until it takes effect. */
-    public static final Procedure.Vote VOTE = new Procedure.Vote(DAY, 3 * DAY, 12 * HOUR, 200_000, 500_001, true, false);
+    public static final Procedure.Vote VOTE =
+            new Procedure.Vote(DAY, 3 * DAY, 12 * HOUR, 200_000, 500_001, true, false);
 
     public static final Electorate STAKERS = new Electorate.Stakers(new Deposit(Asset.ATN, Amount.ofTokens(10)));
 
@@ -120,7 +121,16 @@ public final class Assembly {
 
     public static Charter charter(Electorate electorate, Procedure procedure) {
         return new Charter(
-                electorate, procedure, DAY, 2 * DAY, Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(100)), 30 * DAY, Optional.empty(), List.of("money"), List.of(), Optional.empty());
+                electorate,
+                procedure,
+                DAY,
+                2 * DAY,
+                Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(100)),
+                30 * DAY,
+                Optional.empty(),
+                List.of("money"),
+                List.of(),
+                Optional.empty());
     }
 
     /** One in which those who lock ATN vote, the person {@code i} with {@code stakes[i]}. */
@@ -266,7 +276,23 @@ public final class Assembly {
     public ProcessState<DaoState> withMembers(SortedMap<Identity, Voter> members) {
         DaoState.Founded now = state();
         var changed = new DaoState.Founded(
-                now.founder(), now.name(), now.purpose(), now.issue(), now.charter(), members, now.weight(), now.ends(), now.proposals(), now.authors(), now.boundMillis(), now.spent(), now.adopted(), now.execution(), now.standing(), now.federation(), Optional.empty());
+                now.founder(),
+                now.name(),
+                now.purpose(),
+                now.issue(),
+                now.charter(),
+                members,
+                now.weight(),
+                now.ends(),
+                now.proposals(),
+                now.authors(),
+                now.boundMillis(),
+                now.spent(),
+                now.adopted(),
+                now.execution(),
+                now.standing(),
+                now.federation(),
+                Optional.empty());
         return new ProcessState<>(
                 dao,
                 network.genesis.law(),

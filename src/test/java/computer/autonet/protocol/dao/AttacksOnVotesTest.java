@@ -218,7 +218,16 @@ class AttacksOnVotesTest {
                 List.of(new Assembly(Assembly.charter(Assembly.STAKERS, Assembly.VOTE), 3).who(2)), 1, 750_000);
         Charter plain = Assembly.charter(Assembly.STAKERS, Assembly.VOTE);
         var charter = new Charter(
-                plain.electorate(), plain.procedure(), plain.delayMillis(), plain.changeDelayMillis(), plain.spending(), plain.spendingMillis(), Optional.of(veto), plain.topics(), plain.moderators(), Optional.empty());
+                plain.electorate(),
+                plain.procedure(),
+                plain.delayMillis(),
+                plain.changeDelayMillis(),
+                plain.spending(),
+                plain.spendingMillis(),
+                Optional.of(veto),
+                plain.topics(),
+                plain.moderators(),
+                Optional.empty());
         var assembly = new Assembly(charter, 3);
         assembly.join(0, 500);
         assembly.join(1, 490);

@@ -78,7 +78,13 @@ final class Elections {
 
     private Procedure votes() {
         return new Procedure.Vote(
-                random.nextInt(2) * Assembly.HOUR, Assembly.DAY, random.nextInt(8) * Assembly.HOUR, 1 + random.nextInt(600_000), 500_001 + random.nextInt(400_000), true, false);
+                random.nextInt(2) * Assembly.HOUR,
+                Assembly.DAY,
+                random.nextInt(8) * Assembly.HOUR,
+                1 + random.nextInt(600_000),
+                500_001 + random.nextInt(400_000),
+                true,
+                false);
     }
 
     /** Members of two other organisations, in which some are twice. */

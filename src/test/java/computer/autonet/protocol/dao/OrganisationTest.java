@@ -67,7 +67,12 @@ class OrganisationTest {
     void charter08AnOrganisationEntersAProblem() {
         var assembly = new Assembly(with(new Procedure.Signatures(1, DAY)), 2);
         var plan = new Plan(
-                "sum", "", List.of(new Piece("part", "", 1, 0, List.of(), Amount.ofTokens(1), "")), Reducer.SUM, new ProblemTerms(3, Amount.ofTokens(5), HOUR, HOUR, 10 * DAY), Optional.empty());
+                "sum",
+                "",
+                List.of(new Piece("part", "", 1, 0, List.of(), Amount.ofTokens(1), "")),
+                Reducer.SUM,
+                new ProblemTerms(3, Amount.ofTokens(5), HOUR, HOUR, 10 * DAY),
+                Optional.empty());
         SealedEntry posed = assembly.submit(
                 0,
                 assembly.account(0),
@@ -136,12 +141,30 @@ class OrganisationTest {
         Charter fit = with(Assembly.VOTE);
         unfit(
                 new Charter(
-                        fit.electorate(), fit.procedure(), 0, 0, fit.spending(), DAY, Optional.of(new VetoRight(List.of(), 1, 900_000)), List.of(), List.of(), Optional.empty()),
+                        fit.electorate(),
+                        fit.procedure(),
+                        0,
+                        0,
+                        fit.spending(),
+                        DAY,
+                        Optional.of(new VetoRight(List.of(), 1, 900_000)),
+                        List.of(),
+                        List.of(),
+                        Optional.empty()),
                 "veto holders",
                 "1 to 100");
         unfit(
                 new Charter(
-                        fit.electorate(), fit.procedure(), 0, 0, fit.spending(), DAY, Optional.empty(), List.of("Two words"), List.of(), Optional.empty()),
+                        fit.electorate(),
+                        fit.procedure(),
+                        0,
+                        0,
+                        fit.spending(),
+                        DAY,
+                        Optional.empty(),
+                        List.of("Two words"),
+                        List.of(),
+                        Optional.empty()),
                 "topics: 'Two words'",
                 "1 to 32 letters");
     }
@@ -298,7 +321,16 @@ class OrganisationTest {
         var moderator = new Assembly(plain, 1).who(0);
         var assembly = new Assembly(
                 new Charter(
-                        plain.electorate(), plain.procedure(), 0, 0, plain.spending(), DAY, Optional.empty(), List.of(), List.of(moderator), Optional.empty()),
+                        plain.electorate(),
+                        plain.procedure(),
+                        0,
+                        0,
+                        plain.spending(),
+                        DAY,
+                        Optional.empty(),
+                        List.of(),
+                        List.of(moderator),
+                        Optional.empty()),
                 3);
         ProcessId proposal = assembly.submit(0, assembly.dao, Assembly.proposal(doing()))
                 .draft()
@@ -307,9 +339,21 @@ class OrganisationTest {
         assembly.network.settle();
         var entry = assembly.entry(1, proposal);
         assembly.submit(1, proposal, new ProposalCommand.Post("I see it otherwise", 0, entry, Remark.Side.NEITHER));
-        assembly.refused(2, proposal, new ProposalCommand.Post("in your name", 0, entry, Remark.Side.NEITHER), Code.NOT_AUTHORISED);
-        assembly.refused(1, proposal, new ProposalCommand.Post("to nobody", 2, entry, Remark.Side.NEITHER), Code.INVALID_ARGUMENT);
-        assembly.refused(1, proposal, new ProposalCommand.Post("x".repeat(4_001), 0, entry, Remark.Side.NEITHER), Code.INVALID_ARGUMENT);
+        assembly.refused(
+                2,
+                proposal,
+                new ProposalCommand.Post("in your name", 0, entry, Remark.Side.NEITHER),
+                Code.NOT_AUTHORISED);
+        assembly.refused(
+                1,
+                proposal,
+                new ProposalCommand.Post("to nobody", 2, entry, Remark.Side.NEITHER),
+                Code.INVALID_ARGUMENT);
+        assembly.refused(
+                1,
+                proposal,
+                new ProposalCommand.Post("x".repeat(4_001), 0, entry, Remark.Side.NEITHER),
+                Code.INVALID_ARGUMENT);
         for (int i = 1; i < 20; i++) {
             assembly.submit(1, proposal, new ProposalCommand.Post("and " + i, 1, entry, Remark.Side.NEITHER));
         }
@@ -373,7 +417,12 @@ class OrganisationTest {
                 0,
                 constitution,
                 new ConstitutionCommand.ProposeAmendment(
-                        "no governor", "not any more", "", Tables.empty(), Optional.of(constitution), Optional.empty()));
+                        "no governor",
+                        "not any more",
+                        "",
+                        Tables.empty(),
+                        Optional.of(constitution),
+                        Optional.empty()));
         assembly.submit(0, constitution, new ConstitutionCommand.GiveOpinion(2, true, ""));
         assertThat(assembly.network.state(constitution, ConstitutionState.class).governor())
                 .isEmpty();
@@ -398,7 +447,8 @@ class OrganisationTest {
         assembly.submit(
                 0,
                 constitution,
-                new ConstitutionCommand.ProposeAmendment("more", "guardians still decide", "", Tables.empty(), Optional.empty(), Optional.empty()));
+                new ConstitutionCommand.ProposeAmendment(
+                        "more", "guardians still decide", "", Tables.empty(), Optional.empty(), Optional.empty()));
 
         ProcessId second = assembly.propose(0, doing(ratify));
         assembly.vote(0, second, 1);
@@ -438,10 +488,12 @@ class OrganisationTest {
     void charter02PeopleAreEntered() {
         var registrar = new Assembly(with(Assembly.VOTE), 1).who(0);
         var assembly = new Assembly(Assembly.charter(new Electorate.People(List.of(registrar)), Assembly.VOTE), 3);
-        assembly.refused(1, assembly.dao, new DaoCommand.Register(assembly.who(1), Optional.empty()), Code.NOT_AUTHORISED);
+        assembly.refused(
+                1, assembly.dao, new DaoCommand.Register(assembly.who(1), Optional.empty()), Code.NOT_AUTHORISED);
         assembly.submit(0, assembly.dao, new DaoCommand.Register(assembly.who(1), Optional.empty()));
         assembly.submit(0, assembly.dao, new DaoCommand.Register(assembly.who(2), Optional.empty()));
-        assembly.refused(0, assembly.dao, new DaoCommand.Register(assembly.who(2), Optional.empty()), Code.ALREADY_JOINED);
+        assembly.refused(
+                0, assembly.dao, new DaoCommand.Register(assembly.who(2), Optional.empty()), Code.ALREADY_JOINED);
         assembly.refused(0, assembly.dao, Assembly.proposal(doing()), Code.NOT_A_MEMBER);
         assembly.submit(0, assembly.dao, new DaoCommand.Strike(assembly.who(2)));
         assertThat(assembly.state().members()).containsOnlyKeys(assembly.who(1));

@@ -123,8 +123,14 @@ class OwnedProjectsTest {
         List<Role> roles = List.of(Role.SOLVER, Role.COORDINATOR, Role.COORDINATOR, Role.COORDINATOR, Role.AGGREGATOR);
         var group = new Assembly(CHARTER, roles.size(), KnownVersions.latest());
         BlobId blob = BlobId.of(new byte[1]);
-        var data =
-                new OwnerData(List.of(BlobId.of(new byte[2])), BlobId.of(new byte[3]), Optional.empty(), false, false, Optional.empty(), Optional.empty());
+        var data = new OwnerData(
+                List.of(BlobId.of(new byte[2])),
+                BlobId.of(new byte[3]),
+                Optional.empty(),
+                false,
+                false,
+                Optional.empty(),
+                Optional.empty());
         ProjectTerms costly = ProjectTerms.withOwnerData(
                 "digits",
                 terms(1, 3).recipe(),

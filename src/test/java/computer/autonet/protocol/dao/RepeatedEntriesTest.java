@@ -40,7 +40,8 @@ class RepeatedEntriesTest {
 
     private static Charter charter(
             Electorate electorate, Optional<VetoRight> veto, List<String> topics, List<Identity> moderators) {
-        return new Charter(electorate, Assembly.VOTE, 1, 1, Tables.empty(), 1, veto, topics, moderators, Optional.empty());
+        return new Charter(
+                electorate, Assembly.VOTE, 1, 1, Tables.empty(), 1, veto, topics, moderators, Optional.empty());
     }
 
     private static Assembly circle(int version) {

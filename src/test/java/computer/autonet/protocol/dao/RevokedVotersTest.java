@@ -1,6 +1,5 @@
 package computer.autonet.protocol.dao;
 
-import computer.autonet.protocol.proposal.Remark;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.audit.ExportFolder;
@@ -34,6 +33,7 @@ import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.proposal.Chain;
 import computer.autonet.protocol.proposal.ProposalCommand;
 import computer.autonet.protocol.proposal.ProposalState;
+import computer.autonet.protocol.proposal.Remark;
 import computer.autonet.testkit.Recounted;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -171,7 +171,12 @@ class RevokedVotersTest {
         assertThat(club.support(proposal)).isOne();
 
         var upgrade = new ConstitutionCommand.ProposeAmendment(
-                "Upgrade", "links", "", Tables.with(Tables.<String, Long>empty(), "rules-version", 3L), Optional.empty(), Optional.empty());
+                "Upgrade",
+                "links",
+                "",
+                Tables.with(Tables.<String, Long>empty(), "rules-version", 3L),
+                Optional.empty(),
+                Optional.empty());
         club.send(0, club.assembly.constitution(), upgrade);
         club.send(0, club.assembly.constitution(), new ConstitutionCommand.GiveOpinion(1, true, ""));
         club.assembly.network.elapse(2 * Assembly.HOUR);

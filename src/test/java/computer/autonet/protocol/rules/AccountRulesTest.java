@@ -103,7 +103,9 @@ class AccountRulesTest {
         refused(alice.ask(ALICE, new AccountCommand.Transfer(BOB.address(), Amount.ZERO)), Code.INVALID_ARGUMENT);
         refused(alice.ask(ALICE, new AccountCommand.Transfer(BOB.address(), MOST)), Code.INSUFFICIENT_FUNDS);
         accepted(alice.ask(ALICE, new AccountCommand.Transfer(BOB.address(), Amount.ofTokens(5))));
-        assertThat(alice.sent()).containsExactly(new AccountCommand.Credit(BOB.address(), Amount.ofTokens(5), Asset.ATN, Optional.empty()));
+        assertThat(alice.sent())
+                .containsExactly(
+                        new AccountCommand.Credit(BOB.address(), Amount.ofTokens(5), Asset.ATN, Optional.empty()));
         assertThat(alice.sent.get(0).receiver()).isEqualTo(account(BOB));
         assertThat(alice.state.balance()).isEqualTo(Amount.ofTokens(1_995));
     }
@@ -266,14 +268,22 @@ class AccountRulesTest {
     void acc06CreditsComeFromAccountsAndNeverOverflow() {
         var credit = new AccountCommand.Credit(ALICE.address(), Amount.ofTokens(1), Asset.ATN, Optional.empty());
         refused(alice.ask(PROJECT, credit), Code.NOT_AUTHORISED);
-        refused(alice.ask(account(BOB), new AccountCommand.Credit(BOB.address(), Amount.ofTokens(1), Asset.ATN, Optional.empty())), Code.NOT_YOURS);
-        refused(alice.ask(account(BOB), new AccountCommand.Credit(ALICE.address(), MOST, Asset.ATN, Optional.empty())), Code.FULL);
+        refused(
+                alice.ask(
+                        account(BOB),
+                        new AccountCommand.Credit(BOB.address(), Amount.ofTokens(1), Asset.ATN, Optional.empty())),
+                Code.NOT_YOURS);
+        refused(
+                alice.ask(account(BOB), new AccountCommand.Credit(ALICE.address(), MOST, Asset.ATN, Optional.empty())),
+                Code.FULL);
         accepted(alice.ask(account(BOB), credit));
         assertThat(alice.state.balance()).isEqualTo(Amount.ofTokens(2_001));
     }
 
     private void fund() {
-        accepted(escrow.ask(account(ALICE), new AccountCommand.Credit(PROJECT.hash(), Amount.ofTokens(100), Asset.ATN, Optional.empty())));
+        accepted(escrow.ask(
+                account(ALICE),
+                new AccountCommand.Credit(PROJECT.hash(), Amount.ofTokens(100), Asset.ATN, Optional.empty())));
     }
 
     @Test
@@ -303,7 +313,8 @@ class AccountRulesTest {
     @Test
     void acc20OnlyWhatIsMadeForItGoesWithMoneyAndOnlyToWhomTheMoneyGoes() {
         Hash program = ProcessId.created(ProgramRules.KIND, alice.id, 0, 0).hash();
-        var message = new ProgramRequest.Receive(new Post(program, Bytes.EMPTY, List.of(), Bytes.EMPTY, Optional.empty(), Optional.empty()));
+        var message = new ProgramRequest.Receive(
+                new Post(program, Bytes.EMPTY, List.of(), Bytes.EMPTY, Optional.empty(), Optional.empty()));
         refused(
                 alice.ask(
                         ALICE,
@@ -334,7 +345,8 @@ class AccountRulesTest {
     /** Attack: the money comes back whole, and the victim's account keeps a row about each sender. */
     @Test
     void acc22NoMessageGoesWithMoneyToWhoIsNoProgram() {
-        var message = new ProgramRequest.Receive(new Post(BOB.address(), Bytes.EMPTY, List.of(), Bytes.EMPTY, Optional.empty(), Optional.empty()));
+        var message = new ProgramRequest.Receive(
+                new Post(BOB.address(), Bytes.EMPTY, List.of(), Bytes.EMPTY, Optional.empty(), Optional.empty()));
         refused(
                 alice.ask(
                         ALICE, new AccountCommand.Transfer(BOB.address(), tokens(5), Asset.ATN, Optional.of(message))),
@@ -357,7 +369,9 @@ class AccountRulesTest {
     @Test
     void acc08WhatBouncesComesBackOnlyFromWhereItWent() {
         alice.ask(ALICE, new AccountCommand.Transfer(BOB.address(), Amount.ofTokens(5)));
-        alice.bounce(account(BOB), new AccountCommand.Credit(BOB.address(), Amount.ofTokens(5), Asset.ATN, Optional.empty()));
+        alice.bounce(
+                account(BOB),
+                new AccountCommand.Credit(BOB.address(), Amount.ofTokens(5), Asset.ATN, Optional.empty()));
         assertThat(alice.state.balance()).isEqualTo(Amount.ofTokens(2_000));
 
         alice.ask(ALICE, stake(50));
@@ -377,7 +391,15 @@ class AccountRulesTest {
             locks = Tables.with(locks, i, new Lock(PROJECT, "solver", Asset.ATN, tokens(50), 0));
         }
         alice.state = new AccountState(
-                Optional.of(ALICE.address()), Amount.ofTokens(50), locks, AccountRules.MAX_LOCKS, Tables.empty(), 1, Tables.empty(), Tables.empty(), List.of());
+                Optional.of(ALICE.address()),
+                Amount.ofTokens(50),
+                locks,
+                AccountRules.MAX_LOCKS,
+                Tables.empty(),
+                1,
+                Tables.empty(),
+                Tables.empty(),
+                List.of());
         refused(alice.ask(ALICE, stake(50)), Code.FULL);
     }
 
@@ -385,11 +407,19 @@ class AccountRulesTest {
     @Test
     void acc01Acc03AnEscrowFoundsWhatItsProjectAsksFor() {
         var terms = new AgreementTerms(
-                List.of(new KeptBlob(Hash.digest("model"), 1, List.of())), 2, tokens(1), tokens(1), 3, 60_000, 1, 1_000);
+                List.of(new KeptBlob(Hash.digest("model"), 1, List.of())),
+                2,
+                tokens(1),
+                tokens(1),
+                3,
+                60_000,
+                1,
+                1_000);
         var founding = new AgreementCommand.Found(new Identity(PROJECT.hash()), terms);
         var create = new AccountCommand.Create(founding, tokens(6), Asset.ATN);
         refused(escrow.ask(PROJECT, create), Code.INSUFFICIENT_FUNDS);
-        accepted(escrow.ask(account(BOB), new AccountCommand.Credit(PROJECT.hash(), tokens(10), Asset.ATN, Optional.empty())));
+        accepted(escrow.ask(
+                account(BOB), new AccountCommand.Credit(PROJECT.hash(), tokens(10), Asset.ATN, Optional.empty())));
         refused(escrow.ask(process(Kind.PROJECT, "another"), create), Code.NOT_AUTHORISED);
         refused(escrow.ask(ALICE, create), Code.NOT_YOURS);
         refused(
@@ -436,7 +466,8 @@ class AccountRulesTest {
     void acc10ALockOfAnyAssetPaysInThatAsset() {
         accepted(alice.ask(ALICE, lock(GOLD, "bond", 9_000)));
         accepted(alice.ask(PROJECT, pay(0, tokens(4))));
-        assertThat(alice.sent()).containsExactly(new AccountCommand.Credit(BOB.address(), tokens(4), GOLD, Optional.empty()));
+        assertThat(alice.sent())
+                .containsExactly(new AccountCommand.Credit(BOB.address(), tokens(4), GOLD, Optional.empty()));
         assertThat(alice.state.totals()).containsEntry(GOLD, tokens(296)).containsEntry(Asset.ATN, tokens(2_000));
         alice.bounce(account(BOB), alice.sent().get(0));
         accepted(alice.ask(PROJECT, new AccountCommand.Release(0, 0)));
@@ -449,7 +480,9 @@ class AccountRulesTest {
         escrow.ask(PROJECT, lock(Asset.ATN, "reward", 9_000));
         refused(escrow.ask(account(ALICE), new AccountCommand.Sweep(BOB.address())), Code.NOT_AUTHORISED);
         accepted(escrow.ask(PROJECT, new AccountCommand.Sweep(BOB.address())));
-        assertThat(escrow.sent()).containsExactly(new AccountCommand.Credit(BOB.address(), Amount.ofTokens(90), Asset.ATN, Optional.empty()));
+        assertThat(escrow.sent())
+                .containsExactly(
+                        new AccountCommand.Credit(BOB.address(), Amount.ofTokens(90), Asset.ATN, Optional.empty()));
         accepted(escrow.ask(PROJECT, new AccountCommand.Sweep(BOB.address())));
         assertThat(escrow.sent()).isEmpty();
         assertThat(escrow.state.total()).isEqualTo(Amount.ofTokens(10));
@@ -481,8 +514,8 @@ class AccountRulesTest {
             Command told = alice.sent().get(0);
             alice.bounce(PROJECT, told, new Refusal(Code.NOT_THE_CREATOR, "nobody created it", "found it"));
             assertThat(alice.sent())
-                    .containsExactly(
-                            new AccountCommand.Credit(Bench.GENESIS.treasury().address(), price, Asset.ATN, Optional.empty()));
+                    .containsExactly(new AccountCommand.Credit(
+                            Bench.GENESIS.treasury().address(), price, Asset.ATN, Optional.empty()));
         }
         assertThat(alice.state.locks()).isEmpty();
         assertThat(alice.state.balance()).isEqualTo(tokens(2_000).minus(price.share(500, 1)));
@@ -586,8 +619,10 @@ class AccountRulesTest {
     @Test
     void acc11Acc17WhatIsFreeOfEveryAssetIsSweptTogether() {
         fund();
-        accepted(escrow.ask(account(ALICE), new AccountCommand.Credit(PROJECT.hash(), tokens(3), GOLD, Optional.empty())));
-        accepted(escrow.ask(account(BOB), new AccountCommand.Credit(PROJECT.hash(), tokens(4), SILVER, Optional.empty())));
+        accepted(escrow.ask(
+                account(ALICE), new AccountCommand.Credit(PROJECT.hash(), tokens(3), GOLD, Optional.empty())));
+        accepted(escrow.ask(
+                account(BOB), new AccountCommand.Credit(PROJECT.hash(), tokens(4), SILVER, Optional.empty())));
         escrow.ask(PROJECT, lock(Asset.ATN, "reward", 9_000));
         accepted(escrow.ask(PROJECT, new AccountCommand.Sweep(BOB.address())));
         assertThat(escrow.sent())

@@ -66,7 +66,20 @@ class AggregatorRulesTest {
             List<Identity> aggregators) {
         var seats = committee.stream().map(who -> new Seat(who, Tables.empty())).toList();
         return new AggregatorCommand.Aggregate(new AggregationTerms(
-                PROJECT, process(Kind.TASK, "task"), ROUND, 1, Bench.terms().recipe(), List.of(), seats, reserves, weights, aggregators, 1_000, 1_000, false, Optional.empty()));
+                PROJECT,
+                process(Kind.TASK, "task"),
+                ROUND,
+                1,
+                Bench.terms().recipe(),
+                List.of(),
+                seats,
+                reserves,
+                weights,
+                aggregators,
+                1_000,
+                1_000,
+                false,
+                Optional.empty()));
     }
 
     private Decision<AggregatorEvent> seal(Identity who, String model) {
@@ -126,9 +139,14 @@ class AggregatorRulesTest {
         models.forEach((who, model) -> accepted(open(identity(who), model)));
         assertThat(aggregator.sent())
                 .containsExactly(new ProjectCommand.Published(
-                        ROUND, blob("m"), Optional.of(identity("a1")), List.of(), Stream.of(member(Role.COORDINATOR, "c3"), member(Role.AGGREGATOR, "a2"))
+                        ROUND,
+                        blob("m"),
+                        Optional.of(identity("a1")),
+                        List.of(),
+                        Stream.of(member(Role.COORDINATOR, "c3"), member(Role.AGGREGATOR, "a2"))
                                 .sorted()
-                                .toList(), List.of()));
+                                .toList(),
+                        List.of()));
         assertThat(aggregator.state.job()).isEmpty();
     }
 
@@ -142,12 +160,17 @@ class AggregatorRulesTest {
         accepted(open(identity("c2"), "m"));
         assertThat(aggregator.sent())
                 .containsExactly(new ProjectCommand.Published(
-                        ROUND, blob("m"), Optional.empty(), Stream.of(
+                        ROUND,
+                        blob("m"),
+                        Optional.empty(),
+                        Stream.of(
                                         member(Role.COORDINATOR, "c3"),
                                         member(Role.AGGREGATOR, "a1"),
                                         member(Role.AGGREGATOR, "a2"))
                                 .sorted()
-                                .toList(), List.of(), List.of()));
+                                .toList(),
+                        List.of(),
+                        List.of()));
     }
 
     @Test
@@ -213,7 +236,12 @@ class AggregatorRulesTest {
         sealAndOpen(Map.of("r1", "m", "r2", "m", "r3", "m", "r4", "m"));
         assertThat(aggregator.sent())
                 .containsExactly(new ProjectCommand.Published(
-                        ROUND, blob("m"), Optional.of(identity("a1")), List.of(), coordinators("c1", "c2", "c3"), List.of()));
+                        ROUND,
+                        blob("m"),
+                        Optional.of(identity("a1")),
+                        List.of(),
+                        coordinators("c1", "c2", "c3"),
+                        List.of()));
     }
 
     /** Attack: one seat disputes, because its owner has most of the reserves, or hopes that they are silent. */
@@ -226,7 +254,12 @@ class AggregatorRulesTest {
         accepted(open(identity("r1"), "m"));
         assertThat(aggregator.sent())
                 .containsExactly(new ProjectCommand.Published(
-                        ROUND, blob("m"), Optional.of(identity("a2")), coordinators("r2"), coordinators("c1"), List.of()));
+                        ROUND,
+                        blob("m"),
+                        Optional.of(identity("a2")),
+                        coordinators("r2"),
+                        coordinators("c1"),
+                        List.of()));
     }
 
     @Test
@@ -252,7 +285,12 @@ class AggregatorRulesTest {
         sealAndOpen(Map.of("r1", "rubbish", "r2", "m"));
         assertThat(aggregator.sent())
                 .containsExactly(new ProjectCommand.Published(
-                        ROUND, blob("m"), Optional.of(identity("a2")), List.of(), coordinators("c1", "c2", "c3", "r1"), List.of()));
+                        ROUND,
+                        blob("m"),
+                        Optional.of(identity("a2")),
+                        List.of(),
+                        coordinators("c1", "c2", "c3", "r1"),
+                        List.of()));
     }
 
     @Test

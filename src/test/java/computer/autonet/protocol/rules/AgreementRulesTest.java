@@ -1,6 +1,5 @@
 package computer.autonet.protocol.rules;
 
-import computer.autonet.protocol.storage.Zones;
 import static computer.autonet.protocol.rules.Bench.ALICE;
 import static computer.autonet.protocol.rules.Bench.accepted;
 import static computer.autonet.protocol.rules.Bench.account;
@@ -40,6 +39,7 @@ import computer.autonet.protocol.storage.Manifest;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.protocol.storage.ShardTree;
 import computer.autonet.protocol.storage.StripeCode;
+import computer.autonet.protocol.storage.Zones;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -76,7 +76,12 @@ class AgreementRulesTest {
                     .toList();
             return new Kept(
                     new Manifest(
-                            BlobId.of(content), layout.size(), layout, trees.stream().map(ShardTree::root).toList(), List.of(), Zones.ANY),
+                            BlobId.of(content),
+                            layout.size(),
+                            layout,
+                            trees.stream().map(ShardTree::root).toList(),
+                            List.of(),
+                            Zones.ANY),
                     trees,
                     stripes);
         }
@@ -455,7 +460,9 @@ class AgreementRulesTest {
     @Test
     void aPlaceIsWorthWhatItPaysForAGibibyteAndADay() {
         var terms = new AgreementTerms(
-                List.of(new KeptBlob(Hash.digest("a"), 7_000, List.of()), new KeptBlob(Hash.digest("b"), 3_000, List.of())),
+                List.of(
+                        new KeptBlob(Hash.digest("a"), 7_000, List.of()),
+                        new KeptBlob(Hash.digest("b"), 3_000, List.of())),
                 3,
                 Amount.ofTokens(1),
                 BOND,
@@ -472,7 +479,9 @@ class AgreementRulesTest {
     @Test
     void agree05WhoHasDeletedATenthIsFoundAsOftenAsTheRuleSays() {
         var terms = new AgreementTerms(
-                List.of(new KeptBlob(Hash.digest("a"), 7_000, List.of()), new KeptBlob(Hash.digest("b"), 3_000, List.of())),
+                List.of(
+                        new KeptBlob(Hash.digest("a"), 7_000, List.of()),
+                        new KeptBlob(Hash.digest("b"), 3_000, List.of())),
                 3,
                 PRICE,
                 BOND,

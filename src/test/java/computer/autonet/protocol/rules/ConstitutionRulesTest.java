@@ -56,7 +56,8 @@ class ConstitutionRulesTest {
             new Bench<>(new ConstitutionRules(), Bench.owned(Kind.CONSTITUTION, Bench.GENESIS.networkId()));
 
     private static ConstitutionCommand.ProposeAmendment amendment(String text, String amends) {
-        return new ConstitutionCommand.ProposeAmendment("title", text, amends, Tables.empty(), Optional.empty(), Optional.empty());
+        return new ConstitutionCommand.ProposeAmendment(
+                "title", text, amends, Tables.empty(), Optional.empty(), Optional.empty());
     }
 
     private static Backing fee(Identity author, Amount amount, long untilMillis) {
@@ -133,7 +134,8 @@ class ConstitutionRulesTest {
     }
 
     private static ConstitutionCommand.ProposeAmendment change(Map<String, Long> changes) {
-        return new ConstitutionCommand.ProposeAmendment("title", "text", "", Tables.copyOf(changes), Optional.empty(), Optional.empty());
+        return new ConstitutionCommand.ProposeAmendment(
+                "title", "text", "", Tables.copyOf(changes), Optional.empty(), Optional.empty());
     }
 
     private void adopt(long amendment) {
@@ -316,14 +318,20 @@ class ConstitutionRulesTest {
         for (int coordinators = 0; coordinators < 3; coordinators++) {
             unconstitutional(new AccountCommand.Create(new ProjectCommand.Found(ALICE, terms(coordinators, one))), 5);
             unconstitutional(
-                    new AccountCommand.CreateUnder(1, new ProjectCommand.Found(ALICE, terms(coordinators, one)), Amount.ZERO, Asset.ATN), 5);
+                    new AccountCommand.CreateUnder(
+                            1, new ProjectCommand.Found(ALICE, terms(coordinators, one)), Amount.ZERO, Asset.ATN),
+                    5);
         }
         unconstitutional(new AccountCommand.Create(new ProjectCommand.Found(ALICE, terms(3, Amount.ZERO))), 6);
-        unconstitutional(new AccountCommand.CreateUnder(1, new ProjectCommand.Found(ALICE, terms(3, Amount.ZERO)), Amount.ZERO, Asset.ATN), 6);
+        unconstitutional(
+                new AccountCommand.CreateUnder(
+                        1, new ProjectCommand.Found(ALICE, terms(3, Amount.ZERO)), Amount.ZERO, Asset.ATN),
+                6);
         assertThat(judge(new SolverCommand.Declare(0, List.of()))).isEmpty();
         assertThat(judge(new AccountCommand.Create(new ProjectCommand.Found(ALICE, terms(3, one)))))
                 .isEmpty();
-        assertThat(judge(new AccountCommand.CreateUnder(1, new ProjectCommand.Found(ALICE, terms(3, one)), Amount.ZERO, Asset.ATN)))
+        assertThat(judge(new AccountCommand.CreateUnder(
+                        1, new ProjectCommand.Found(ALICE, terms(3, one)), Amount.ZERO, Asset.ATN)))
                 .isEmpty();
         refused(propose(ALICE, amendment("t", "principle two")), Code.INVALID_ARGUMENT);
     }

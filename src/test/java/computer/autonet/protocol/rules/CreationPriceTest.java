@@ -62,7 +62,9 @@ class CreationPriceTest {
     @Test
     void acc25ThePriceGoesToTheValidatorsAfterTheCreation() {
         accepted(alice.ask(ALICE, funded(1_997)));
-        assertThat(alice.sent()).hasSize(2).endsWith(new AccountCommand.Credit(COLLECTOR, Amount.ofTokens(3), Asset.ATN, Optional.empty()));
+        assertThat(alice.sent())
+                .hasSize(2)
+                .endsWith(new AccountCommand.Credit(COLLECTOR, Amount.ofTokens(3), Asset.ATN, Optional.empty()));
         assertThat(alice.state.balance()).isEqualTo(Amount.ZERO);
     }
 
@@ -94,7 +96,9 @@ class CreationPriceTest {
                 alice.ask(BOB, new AccountCommand.CreateUnder(1, PROJECT, Amount.ofTokens(2), Asset.ATN)),
                 Code.BEYOND_MANDATE);
         accepted(alice.ask(BOB, new AccountCommand.CreateUnder(1, PROJECT, Amount.ofTokens(1), Asset.ATN)));
-        refused(alice.ask(BOB, new AccountCommand.CreateUnder(1, PROJECT, Amount.ZERO, Asset.ATN)), Code.BEYOND_MANDATE);
+        refused(
+                alice.ask(BOB, new AccountCommand.CreateUnder(1, PROJECT, Amount.ZERO, Asset.ATN)),
+                Code.BEYOND_MANDATE);
     }
 
     @Test

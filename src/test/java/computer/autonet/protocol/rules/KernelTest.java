@@ -135,7 +135,8 @@ class KernelTest {
     /** A host that stamps what it hosts as it likes moves no other process by more than the law's skew. */
     @Test
     void proc25AnEffectIsNotStampedBeforeItsCauseAndACauseFromTheFutureWaits() {
-        var credit = new Payload.Ask(new AccountCommand.Credit(ALICE.address(), Amount.ofTokens(1), Asset.ATN, Optional.empty()));
+        var credit = new Payload.Ask(
+                new AccountCommand.Credit(ALICE.address(), Amount.ofTokens(1), Asset.ATN, Optional.empty()));
         var soon = new Input.FromProcess(account(BOB), 0, 0, 9_000, Hash.digest("e"), 1, credit);
         var record = (Outcome.Record) offer(soon, 5_000);
         assertThat(record.draft().timestampMillis()).isEqualTo(9_000);
@@ -163,7 +164,8 @@ class KernelTest {
 
     @Test
     void proc07MessagesOfOneSourceAreAcceptedInOrderAndOnce() {
-        var credit = new Payload.Ask(new AccountCommand.Credit(ALICE.address(), Amount.ofTokens(1), Asset.ATN, Optional.empty()));
+        var credit = new Payload.Ask(
+                new AccountCommand.Credit(ALICE.address(), Amount.ofTokens(1), Asset.ATN, Optional.empty()));
         assertThat(from(account(BOB), 2, credit)).isEqualTo(new Outcome.OutOfOrder(1));
         assertThat(from(account(BOB), 1, credit)).isInstanceOf(Outcome.Record.class);
         assertThat(from(account(BOB), 1, credit)).isEqualTo(new Outcome.Redelivered(1));
@@ -184,7 +186,13 @@ class KernelTest {
     void proc11CommandsOfAnotherKindAreRefusedAndBounce() {
         refused(offer(signed(1, 1, 60_000, new ProjectCommand.Resume()), 1), Code.UNKNOWN_ACTION);
         refused(
-                offer(signed(1, 1, 60_000, new AccountCommand.Credit(ALICE.address(), Amount.ZERO, Asset.ATN, Optional.empty())), 1),
+                offer(
+                        signed(
+                                1,
+                                1,
+                                60_000,
+                                new AccountCommand.Credit(ALICE.address(), Amount.ZERO, Asset.ATN, Optional.empty())),
+                        1),
                 Code.NOT_A_SIGNED_ACT);
         var wrong = (Outcome.Record) from(account(BOB), 1, new Payload.Ask(new ProjectCommand.Resume()));
         assertThat(wrong.draft().bounced().orElseThrow().code()).isEqualTo(Code.UNKNOWN_ACTION);
@@ -214,8 +222,11 @@ class KernelTest {
         assertThat(from(account(BOB), 1, new Payload.Ask(credit, true))).isEqualTo(new Outcome.Redelivered(1));
         var quiet = (Outcome.Record) from(account(BOB), 2, new Payload.Ask(credit));
         assertThat(quiet.draft().outbox()).isEmpty();
-        var refused = (Outcome.Record)
-                from(account(BOB), 3, new Payload.Ask(new AccountCommand.Credit(BOB.address(), Amount.ZERO, Asset.ATN, Optional.empty()), true));
+        var refused = (Outcome.Record) from(
+                account(BOB),
+                3,
+                new Payload.Ask(
+                        new AccountCommand.Credit(BOB.address(), Amount.ZERO, Asset.ATN, Optional.empty()), true));
         assertThat(refused.draft().outbox())
                 .singleElement()
                 .satisfies(parcel -> assertThat(parcel.payload()).isInstanceOf(Payload.Bounce.class));

@@ -69,10 +69,19 @@ class LaterParameterTest {
                     new ConstitutionRules(), Bench.owned(Kind.CONSTITUTION, Bench.GENESIS.networkId()));
             constitution.law = inForce;
             constitution.state = new ConstitutionState(
-                    constitution.state.principles(), Tables.empty(), inForce, Tables.empty(), Optional.empty(), false, Optional.empty(), 0, List.of());
+                    constitution.state.principles(),
+                    Tables.empty(),
+                    inForce,
+                    Tables.empty(),
+                    Optional.empty(),
+                    false,
+                    Optional.empty(),
+                    0,
+                    List.of());
             return constitution.ask(
                             identity("g1"),
-                            new ConstitutionCommand.ProposeAmendment("t", "t", "", Tables.copyOf(changes), Optional.empty(), Optional.empty()))
+                            new ConstitutionCommand.ProposeAmendment(
+                                    "t", "t", "", Tables.copyOf(changes), Optional.empty(), Optional.empty()))
                     instanceof Decision.Accepted;
         }
 

@@ -121,11 +121,16 @@ class MandateTest {
         refused(alice.ask(BOB, pay(1, CAROL, 1)), Code.BEYOND_MANDATE);
         refused(alice.ask(BOB, pay(1, SHOP, 0)), Code.INVALID_ARGUMENT);
         refused(
-                alice.ask(BOB, new AccountCommand.CreateUnder(1, new ProjectCommand.Found(ALICE, Bench.terms()), Amount.ZERO, Asset.ATN)),
+                alice.ask(
+                        BOB,
+                        new AccountCommand.CreateUnder(
+                                1, new ProjectCommand.Found(ALICE, Bench.terms()), Amount.ZERO, Asset.ATN)),
                 Code.BEYOND_MANDATE);
         refused(alice.ask(BOB, pay(1, SHOP, 11)), Code.BEYOND_MANDATE);
         accepted(alice.ask(BOB, pay(1, SHOP, 6)));
-        assertThat(alice.sent()).containsExactly(new AccountCommand.Credit(SHOP.address(), Amount.ofTokens(6), Asset.ATN, Optional.empty()));
+        assertThat(alice.sent())
+                .containsExactly(
+                        new AccountCommand.Credit(SHOP.address(), Amount.ofTokens(6), Asset.ATN, Optional.empty()));
         assertThat(alice.state.balance()).isEqualTo(Amount.ofTokens(1_994));
         refused(alice.ask(BOB, pay(1, SHOP, 5)), Code.BEYOND_MANDATE);
         accepted(alice.ask(BOB, pay(1, SHOP, 4)));
@@ -155,9 +160,15 @@ class MandateTest {
                 alice.ask(
                         BOB,
                         new AccountCommand.CreateUnder(
-                                1, new ProjectCommand.Found(ALICE, Bench.terms("", 1, 1, Amount.ofTokens(1))), Amount.ZERO, Asset.ATN)),
+                                1,
+                                new ProjectCommand.Found(ALICE, Bench.terms("", 1, 1, Amount.ofTokens(1))),
+                                Amount.ZERO,
+                                Asset.ATN)),
                 Code.INVALID_ARGUMENT);
-        accepted(alice.ask(BOB, new AccountCommand.CreateUnder(1, new ProjectCommand.Found(ALICE, Bench.terms()), Amount.ZERO, Asset.ATN)));
+        accepted(alice.ask(
+                BOB,
+                new AccountCommand.CreateUnder(
+                        1, new ProjectCommand.Found(ALICE, Bench.terms()), Amount.ZERO, Asset.ATN)));
         assertThat(alice.sent()).containsExactly(new ProjectCommand.Found(ALICE, Bench.terms()));
     }
 
@@ -221,7 +232,8 @@ class MandateTest {
         refused(alice.ask(BOB, pay(1, SILVER, 1)), Code.BEYOND_MANDATE);
         refused(alice.ask(BOB, pay(1, GOLD, 11)), Code.BEYOND_MANDATE);
         accepted(alice.ask(BOB, pay(1, GOLD, 6)));
-        assertThat(alice.sent()).containsExactly(new AccountCommand.Credit(SHOP.address(), Amount.ofTokens(6), GOLD, Optional.empty()));
+        assertThat(alice.sent())
+                .containsExactly(new AccountCommand.Credit(SHOP.address(), Amount.ofTokens(6), GOLD, Optional.empty()));
         assertThat(alice.state.balance(GOLD)).isEqualTo(Amount.ofTokens(294));
         assertThat(alice.state.balance()).isEqualTo(Amount.ofTokens(2_000));
         refused(alice.ask(BOB, pay(1, GOLD, 5)), Code.BEYOND_MANDATE);
@@ -247,7 +259,10 @@ class MandateTest {
     @Test
     void acc18ARightToCreateProjectsHoldsWhateverTheAsset() {
         grant(new Mandate(BOB, List.of(Right.CREATE), Optional.empty(), Amount.ofTokens(1), 0, HOUR, 0, GOLD));
-        accepted(alice.ask(BOB, new AccountCommand.CreateUnder(1, new ProjectCommand.Found(ALICE, Bench.terms()), Amount.ZERO, Asset.ATN)));
+        accepted(alice.ask(
+                BOB,
+                new AccountCommand.CreateUnder(
+                        1, new ProjectCommand.Found(ALICE, Bench.terms()), Amount.ZERO, Asset.ATN)));
     }
 
     private static final ProcessId HOLDER = new ProcessId(Kind.PROJECT, SHOP.address());
@@ -265,7 +280,12 @@ class MandateTest {
     void acc19AStakeUnderAMandateIsTheOwnersAndComesBackToIt() {
         grant(mandate(BOB, 100, 0, Right.LOCK));
         var stake = new AccountCommand.Lock(
-                HOLDER, "solver", Asset.ATN, Amount.ofTokens(60), HOUR, Optional.of(new ProjectCommand.Join(Optional.empty())));
+                HOLDER,
+                "solver",
+                Asset.ATN,
+                Amount.ofTokens(60),
+                HOUR,
+                Optional.of(new ProjectCommand.Join(Optional.empty())));
         accepted(alice.ask(BOB, new AccountCommand.LockUnder(1, stake)));
         var backing = new Backing(ALICE.address(), 0, "solver", Asset.ATN, Amount.ofTokens(60), HOUR, Tables.empty());
         assertThat(alice.sent()).containsExactly(new ProjectCommand.Join(Optional.empty()).with(backing));

@@ -58,7 +58,18 @@ class MarketRetrialTest {
     private void answered(int rulesVersion) {
         market.law = market.law.with(Parameter.RULES_VERSION, rulesVersion);
         var terms = new MarketTerms(
-                Bench.process(Kind.PROJECT, "p"), COURT, 0, ALICE.address(), Optional.empty(), PRICE, WINDOW, WINDOW, Optional.empty(), false, List.of(), Optional.empty());
+                Bench.process(Kind.PROJECT, "p"),
+                COURT,
+                0,
+                ALICE.address(),
+                Optional.empty(),
+                PRICE,
+                WINDOW,
+                WINDOW,
+                Optional.empty(),
+                false,
+                List.of(),
+                Optional.empty());
         accepted(market.ask(account(ALICE), new MarketCommand.Found(ALICE, terms, Optional.empty())));
         var offer = new MarketOffer(
                 PRICE, 1, 1, HybridKey.ofSeed(new byte[HybridKey.SEED_SIZE]).publicKey());
@@ -71,7 +82,19 @@ class MarketRetrialTest {
                 .ciphertext();
         Hash saltHash = Hash.digest(SALT.toArray());
         accepted(market.ask(
-                ALICE, new MarketCommand.Ask(tab, BOB.address(), 1, PRICE, 1, envelope, Bytes.EMPTY, saltHash, SALT, Optional.empty(), false)));
+                ALICE,
+                new MarketCommand.Ask(
+                        tab,
+                        BOB.address(),
+                        1,
+                        PRICE,
+                        1,
+                        envelope,
+                        Bytes.EMPTY,
+                        saltHash,
+                        SALT,
+                        Optional.empty(),
+                        false)));
         accepted(market.ask(BOB, new MarketCommand.Answer(request, 1, Bytes.EMPTY, Optional.empty())));
         accepted(market.ask(BOB, new MarketCommand.Leave()));
     }

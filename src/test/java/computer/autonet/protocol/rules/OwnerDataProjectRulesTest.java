@@ -57,7 +57,13 @@ class OwnerDataProjectRulesTest extends ProjectFixture {
 
     private static OwnerData data(List<BlobId> shards, List<Identity> members) {
         return new OwnerData(
-                shards, blob("validation"), members.isEmpty() ? Optional.empty() : Optional.of(new NamedMembers(members, blob("keys"), false)), false, false, Optional.empty(), Optional.empty());
+                shards,
+                blob("validation"),
+                members.isEmpty() ? Optional.empty() : Optional.of(new NamedMembers(members, blob("keys"), false)),
+                false,
+                false,
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static ProjectTerms terms(OwnerData data) {
@@ -100,7 +106,8 @@ class OwnerDataProjectRulesTest extends ProjectFixture {
     private void voidTask(List<Identity> revealed) {
         accepted(project.ask(
                 ((Stage.Running) stage()).task(),
-                new ProjectCommand.Voided(reference(), VoidReason.NO_DATA, revealed, List.of(), List.of(), Optional.empty())));
+                new ProjectCommand.Voided(
+                        reference(), VoidReason.NO_DATA, revealed, List.of(), List.of(), Optional.empty())));
     }
 
     /** Only {@link #SOLVER} is accepted, and its update is not averaged. */
@@ -108,11 +115,27 @@ class OwnerDataProjectRulesTest extends ProjectFixture {
         ProcessId task = ((Stage.Running) stage()).task();
         List<Seat> seats = seat(task, SOLVERS);
         var result = new TaskResult(
-                List.of(), result(seats, Optional.empty()).accepted(), List.of(SOLVER), List.of(), List.of(), List.of(), List.of(), Tables.empty(), Tables.empty(), Tables.empty(), List.of(), seats, Optional.empty(), Optional.of(RoundReport.of("rmse", 2.5, 1, diverged)), Optional.empty(), List.of());
+                List.of(),
+                result(seats, Optional.empty()).accepted(),
+                List.of(SOLVER),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                Tables.empty(),
+                Tables.empty(),
+                List.of(),
+                seats,
+                Optional.empty(),
+                Optional.of(RoundReport.of("rmse", 2.5, 1, diverged)),
+                Optional.empty(),
+                List.of());
         accepted(project.ask(task, new ProjectCommand.Decided(reference(), result)));
         accepted(project.ask(
                 aggregation,
-                new ProjectCommand.Published(reference(), blob("model"), Optional.empty(), List.of(), List.of(), List.of())));
+                new ProjectCommand.Published(
+                        reference(), blob("model"), Optional.empty(), List.of(), List.of(), List.of())));
     }
 
     private List<Payment> payments() {

@@ -42,7 +42,32 @@ class OwnerDataTaskRulesTest extends TaskFixture {
         accepted(task.ask(
                 PROJECT,
                 new TaskCommand.Open(new TaskTerms(
-                        PROJECT, 1, 1, Commitments.reference(PROJECT, 1, 1), Tables.empty(), 0, Bench.terms().recipe(), blob("base"), Optional.empty(), SLOTS, shards, samples, Law.WHOLE, 3, Bench.terms().phases(), Law.FIRST.with(Parameter.RULES_VERSION, 2), Optional.of(new DataAssignment(SALT, blob("validation"), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), 0)), Optional.empty()))));
+                        PROJECT,
+                        1,
+                        1,
+                        Commitments.reference(PROJECT, 1, 1),
+                        Tables.empty(),
+                        0,
+                        Bench.terms().recipe(),
+                        blob("base"),
+                        Optional.empty(),
+                        SLOTS,
+                        shards,
+                        samples,
+                        Law.WHOLE,
+                        3,
+                        Bench.terms().phases(),
+                        Law.FIRST.with(Parameter.RULES_VERSION, 2),
+                        Optional.of(new DataAssignment(
+                                SALT,
+                                blob("validation"),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                0)),
+                        Optional.empty()))));
     }
 
     private void untilSeated(int samples) {
@@ -85,7 +110,19 @@ class OwnerDataTaskRulesTest extends TaskFixture {
         for (Vote malformed : List.of(
                 vote(Law.WHOLE, Law.WHOLE - 1).with(REPORT),
                 vote(Law.WHOLE, Law.WHOLE),
-                new Vote(List.of(), List.of(), Tables.empty(), List.of(), SOLVERS, List.of(), List.of(), Tables.empty(), SALT, Optional.empty(), Tables.empty()).with(REPORT),
+                new Vote(
+                                List.of(),
+                                List.of(),
+                                Tables.empty(),
+                                List.of(),
+                                SOLVERS,
+                                List.of(),
+                                List.of(),
+                                Tables.empty(),
+                                SALT,
+                                Optional.empty(),
+                                Tables.empty())
+                        .with(REPORT),
                 FULL.with(new RoundReport("<b>", 1, 1, List.of(), 0, Optional.empty(), Optional.empty())),
                 FULL.with(new RoundReport("rmse", -1, 1, List.of(), 0, Optional.empty(), Optional.empty())),
                 FULL.with(new RoundReport("rmse", 1, -1, List.of(), 0, Optional.empty(), Optional.empty())),

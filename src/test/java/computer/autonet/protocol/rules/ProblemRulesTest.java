@@ -54,7 +54,12 @@ class ProblemRulesTest {
     private static Plan plan(int pieces, long withinMillis) {
         var piece = new Piece("part", "", 1, 0, List.of(), Amount.ofTokens(1), "");
         return new Plan(
-                "sums", "", Collections.nCopies(pieces, piece), Reducer.SUM, new ProblemTerms(3, Amount.ofTokens(2), WORK, REVEAL, withinMillis), Optional.empty());
+                "sums",
+                "",
+                Collections.nCopies(pieces, piece),
+                Reducer.SUM,
+                new ProblemTerms(3, Amount.ofTokens(2), WORK, REVEAL, withinMillis),
+                Optional.empty());
     }
 
     private static Backing backing(Identity who, String purpose, Amount amount, long untilMillis) {

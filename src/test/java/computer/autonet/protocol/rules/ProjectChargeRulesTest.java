@@ -62,7 +62,8 @@ class ProjectChargeRulesTest extends ProjectFixture {
         var wrong = new MemberKey(Role.COORDINATOR, COORDINATORS.get(0));
         accepted(project.ask(
                 aggregation,
-                new ProjectCommand.Published(reference(), blob("model"), Optional.empty(), List.of(), List.of(wrong), List.of())));
+                new ProjectCommand.Published(
+                        reference(), blob("model"), Optional.empty(), List.of(), List.of(wrong), List.of())));
         assertThat(now().roster().get(wrong).charged()).isEqualTo(Amount.ofTokens(100));
         assertThat(now().summaries().get(0).wrong()).containsExactly(wrong);
         assertThat(project.sent(AccountCommand.Pay.class).stream()
@@ -79,7 +80,8 @@ class ProjectChargeRulesTest extends ProjectFixture {
         var wrong = List.of(new MemberKey(Role.COORDINATOR, coordinator));
         accepted(project.ask(
                 aggregation,
-                new ProjectCommand.Published(reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), wrong, List.of())));
+                new ProjectCommand.Published(
+                        reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), wrong, List.of())));
         return project.sent(AccountCommand.Pay.class).stream()
                 .filter(pay -> pay.payments().get(0).amount().equals(Amount.ofTokens(100)))
                 .findFirst()
@@ -135,7 +137,12 @@ class ProjectChargeRulesTest extends ProjectFixture {
         accepted(project.ask(
                 task,
                 new ProjectCommand.Voided(
-                        reference(), VoidReason.NO_SOLUTION, List.of(), List.of(), MemberKey.all(Role.SOLVER, List.of(SOLVER)), Optional.empty())));
+                        reference(),
+                        VoidReason.NO_SOLUTION,
+                        List.of(),
+                        List.of(),
+                        MemberKey.all(Role.SOLVER, List.of(SOLVER)),
+                        Optional.empty())));
         var forger = new MemberKey(Role.SOLVER, SOLVER);
         assertThat(now().roster().get(forger).charged()).isEqualTo(Amount.ofTokens(10));
         assertThat(now().summaries().get(0).wrong()).containsExactly(forger);
@@ -195,7 +202,8 @@ class ProjectChargeRulesTest extends ProjectFixture {
         var odd = new MemberKey(Role.PROPOSER, PROPOSERS.get(1));
         accepted(project.ask(
                 task,
-                new ProjectCommand.Voided(reference(), VoidReason.NO_SOLUTION, List.of(), List.of(), List.of(odd), Optional.empty())));
+                new ProjectCommand.Voided(
+                        reference(), VoidReason.NO_SOLUTION, List.of(), List.of(), List.of(odd), Optional.empty())));
         assertThat(charged()).containsExactly("300");
         assertThat(now().summaries().get(0).wrong()).containsExactly(odd);
         assertThat(project.penalties(odd.identity())).containsExactly(Reason.OUTLIER_SET);
@@ -209,7 +217,12 @@ class ProjectChargeRulesTest extends ProjectFixture {
         accepted(project.ask(
                 task,
                 new ProjectCommand.Voided(
-                        reference(), VoidReason.NO_COMMITMENT, List.of(), MemberKey.all(Role.SOLVER, List.of(SOLVER)), List.of(), Optional.empty())));
+                        reference(),
+                        VoidReason.NO_COMMITMENT,
+                        List.of(),
+                        MemberKey.all(Role.SOLVER, List.of(SOLVER)),
+                        List.of(),
+                        Optional.empty())));
         assertThat(charged()).containsExactly("1");
         assertThat(now().roster().get(new MemberKey(Role.PROPOSER, first)).charged())
                 .isEqualTo(Amount.ZERO);

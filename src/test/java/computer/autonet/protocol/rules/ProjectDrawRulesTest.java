@@ -191,7 +191,9 @@ class ProjectDrawRulesTest extends ProjectFixture {
     /** Runs an attempt until its task is decided, and gives the terms of its average. */
     private AggregationTerms decideWithCommittee(Runnable beforeTheDecision) {
         ProcessId task = run();
-        accepted(project.ask(task, new ProjectCommand.DrawCommittee(reference(), List.of(SOLVER, PROPOSER), List.of(SOLVER, PROPOSER))));
+        accepted(project.ask(
+                task,
+                new ProjectCommand.DrawCommittee(reference(), List.of(SOLVER, PROPOSER), List.of(SOLVER, PROPOSER))));
         project.beacon();
         beforeTheDecision.run();
         var seats =
@@ -281,11 +283,15 @@ class ProjectDrawRulesTest extends ProjectFixture {
         var late = new SolverCommand.Assign(reference(), BOB);
         project.done(owned(Kind.SOLVER, BOB.address()), late);
         assertThat(project.sent()).containsExactly(new SolverCommand.Release(late.reference(), Service.UNUSED));
-        accepted(project.ask(task, new ProjectCommand.DrawCommittee(reference(), List.of(SOLVER, PROPOSER), List.of(SOLVER, PROPOSER))));
+        accepted(project.ask(
+                task,
+                new ProjectCommand.DrawCommittee(reference(), List.of(SOLVER, PROPOSER), List.of(SOLVER, PROPOSER))));
         project.beacon();
         var open = ((Stage.Running) stage()).invitation().orElseThrow();
         accepted(project.ask(
-                task, new ProjectCommand.Voided(reference(), VoidReason.NO_TRUTH, List.of(), List.of(), List.of(), Optional.empty())));
+                task,
+                new ProjectCommand.Voided(
+                        reference(), VoidReason.NO_TRUTH, List.of(), List.of(), List.of(), Optional.empty())));
         takeSeat(open.reference(), COORDINATORS.get(0));
         assertThat(project.sent())
                 .containsExactly(new CoordinatorCommand.Unseat(open.reference(), Service.UNUSED, Tables.empty()));
@@ -296,9 +302,14 @@ class ProjectDrawRulesTest extends ProjectFixture {
         found(Bench.terms());
         gather();
         ProcessId task = run();
-        refused(project.ask(escrow, new ProjectCommand.DrawCommittee(reference(), List.of(), List.of())), Code.WRONG_PHASE);
+        refused(
+                project.ask(escrow, new ProjectCommand.DrawCommittee(reference(), List.of(), List.of())),
+                Code.WRONG_PHASE);
         assertThat(seat(task, List.of(SOLVER, PROPOSER))).hasSize(3);
-        accepted(project.ask(task, new ProjectCommand.DrawCommittee(reference(), List.of(COORDINATORS.get(0)), List.of(COORDINATORS.get(0)))));
+        accepted(project.ask(
+                task,
+                new ProjectCommand.DrawCommittee(
+                        reference(), List.of(COORDINATORS.get(0)), List.of(COORDINATORS.get(0)))));
         assertThat(project.sent(CoordinatorCommand.Unseat.class)).hasSize(3);
         project.beacon();
         assertThat(project.sent(CoordinatorCommand.Seat.class)).hasSize(2);
@@ -332,9 +343,13 @@ class ProjectDrawRulesTest extends ProjectFixture {
         refused(project.ask(COMMITTEE, seed), Code.WRONG_PHASE);
         project.done(owned(Kind.SOLVER, SOLVER.address()), new SolverCommand.Assign(reference(), SOLVER));
         ProcessId task = ((Stage.Running) stage()).task();
-        accepted(project.ask(task, new ProjectCommand.DrawCommittee(reference(), List.of(SOLVER, PROPOSER), List.of(SOLVER, PROPOSER))));
+        accepted(project.ask(
+                task,
+                new ProjectCommand.DrawCommittee(reference(), List.of(SOLVER, PROPOSER), List.of(SOLVER, PROPOSER))));
         refused(project.ask(COMMITTEE, seed), Code.WRONG_PHASE);
-        refused(project.ask(task, new ProjectCommand.DrawCommittee(reference(), List.of(), List.of())), Code.WRONG_PHASE);
+        refused(
+                project.ask(task, new ProjectCommand.DrawCommittee(reference(), List.of(), List.of())),
+                Code.WRONG_PHASE);
     }
 
     /** Attack: a copier joins when the law has shortened the lock, so that its stake is free before that of the original. */

@@ -170,7 +170,22 @@ abstract class ProjectFixture {
         var incentives = Tables.with(Tables.<Identity, Long>empty(), SOLVER, incentive);
         var dividends = Tables.with(Tables.<Identity, Long>empty(), COORDINATORS.get(0), 1L << 32);
         return new TaskResult(
-                List.of(PROPOSER), List.of(new Update(SOLVER, blob("c"), blob("p"), Hash.digest("s"))), List.of(), List.of(), List.of(new MemberKey(Role.COORDINATOR, COORDINATORS.get(1))), MemberKey.all(Role.SOLVER, appellant.stream().toList()), List.of(), incentives, copied, dividends, List.of(), certifiers, appellant, Optional.empty(), Optional.empty(), List.of());
+                List.of(PROPOSER),
+                List.of(new Update(SOLVER, blob("c"), blob("p"), Hash.digest("s"))),
+                List.of(),
+                List.of(),
+                List.of(new MemberKey(Role.COORDINATOR, COORDINATORS.get(1))),
+                MemberKey.all(Role.SOLVER, appellant.stream().toList()),
+                List.of(),
+                incentives,
+                copied,
+                dividends,
+                List.of(),
+                certifiers,
+                appellant,
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
     }
 
     void publish() {
@@ -189,13 +204,45 @@ abstract class ProjectFixture {
 
     static ProjectTerms judged(int solvers, int truths, int samples, long sealMillis) {
         return new ProjectTerms(
-                "p", new Recipe("mlp", 8, 8, 10, 1, 1_000, 32, 1_000, 10), blob("initial"), 1, Amount.ofTokens(1), solvers, 3, truths, List.of(), 1, new PhaseTimes(1_000, 1_000, 1_000, sealMillis, 1_000, 1_000), false, samples, ProjectTerms.USUAL_SHARE, 0, Optional.empty(), Optional.empty());
+                "p",
+                new Recipe("mlp", 8, 8, 10, 1, 1_000, 32, 1_000, 10),
+                blob("initial"),
+                1,
+                Amount.ofTokens(1),
+                solvers,
+                3,
+                truths,
+                List.of(),
+                1,
+                new PhaseTimes(1_000, 1_000, 1_000, sealMillis, 1_000, 1_000),
+                false,
+                samples,
+                ProjectTerms.USUAL_SHARE,
+                0,
+                Optional.empty(),
+                Optional.empty());
     }
 
     static ProjectTerms paying(boolean privateData, long workPay, long privateWeight) {
         ProjectTerms usual = Bench.terms();
         return new ProjectTerms(
-                usual.name(), usual.recipe(), usual.initialModel(), usual.rounds(), usual.reward(), usual.solvers(), usual.coordinators(), usual.truths(), usual.proposers(), usual.attempts(), usual.phases(), privateData, 0, workPay, privateWeight, Optional.empty(), Optional.empty());
+                usual.name(),
+                usual.recipe(),
+                usual.initialModel(),
+                usual.rounds(),
+                usual.reward(),
+                usual.solvers(),
+                usual.coordinators(),
+                usual.truths(),
+                usual.proposers(),
+                usual.attempts(),
+                usual.phases(),
+                privateData,
+                0,
+                workPay,
+                privateWeight,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** A project that three proposers judge, with all of them. */

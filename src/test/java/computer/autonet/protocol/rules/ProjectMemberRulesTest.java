@@ -36,13 +36,43 @@ class ProjectMemberRulesTest extends ProjectFixture {
         found(Bench.terms());
         var roster = new TreeMap<MemberKey, Member>();
         var member = new Member(
-                BOB.address(), Optional.empty(), 0, 0, Amount.ofTokens(50), 0, Long.MAX_VALUE, false, false, Amount.ZERO, Amount.ZERO, 0, false);
+                BOB.address(),
+                Optional.empty(),
+                0,
+                0,
+                Amount.ofTokens(50),
+                0,
+                Long.MAX_VALUE,
+                false,
+                false,
+                Amount.ZERO,
+                Amount.ZERO,
+                0,
+                false);
         for (int i = 0; i < Law.FIRST.get(Parameter.MEMBERS); i++) {
             roster.put(new MemberKey(Role.SOLVER, identity("m" + i)), member);
         }
         var f = now();
         project.state = new ProjectState.Founded(
-                f.owner(), f.terms(), f.escrow(), roster, roster, List.of(), 1, 0, 0, f.stage(), List.of(), List.of(), List.of(), Optional.empty(), Optional.empty(), Optional.empty(), false, Optional.empty(), Optional.empty());
+                f.owner(),
+                f.terms(),
+                f.escrow(),
+                roster,
+                roster,
+                List.of(),
+                1,
+                0,
+                0,
+                f.stage(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                Optional.empty());
         refused(
                 project.ask(account(BOB), Bench.join(BOB, Role.SOLVER, Amount.ofTokens(50), project.nowMillis)),
                 Code.FULL);
@@ -90,7 +120,9 @@ class ProjectMemberRulesTest extends ProjectFixture {
         var unready = Bench.join(BOB, Role.SOLVER, Amount.ofTokens(50), project.nowMillis)
                 .backing()
                 .orElseThrow();
-        refused(project.ask(account(BOB), new ProjectCommand.Join(Optional.empty()).with(unready)), Code.INVALID_ARGUMENT);
+        refused(
+                project.ask(account(BOB), new ProjectCommand.Join(Optional.empty()).with(unready)),
+                Code.INVALID_ARGUMENT);
         join(Role.SOLVER, SOLVER);
         var copied = new ProjectCommand.Join(Optional.of(SOLVER.address()));
         refused(project.ask(account(BOB), copied.with(unready)), Code.DATA_TAKEN);
@@ -103,7 +135,9 @@ class ProjectMemberRulesTest extends ProjectFixture {
                 Amount.ofTokens(500),
                 unready.untilMillis(),
                 Tables.empty());
-        refused(project.ask(account(PROPOSER), new ProjectCommand.Join(Optional.empty()).with(keyless)), Code.INVALID_ARGUMENT);
+        refused(
+                project.ask(account(PROPOSER), new ProjectCommand.Join(Optional.empty()).with(keyless)),
+                Code.INVALID_ARGUMENT);
     }
 
     @Test

@@ -63,7 +63,22 @@ class ProjectPayRulesTest extends ProjectFixture {
         ProcessId task = run();
         TaskResult usual = result(seat(task, List.of(SOLVER, PROPOSER)), Optional.empty(), 0, Tables.empty());
         var leftOut = new TaskResult(
-                usual.truths(), usual.accepted(), List.of(SOLVER), usual.rejected(), usual.silent(), usual.wrong(), usual.poorCoordinators(), usual.incentives(), usual.copied(), usual.dividends(), usual.bonds(), usual.certifiers(), usual.appellant(), Optional.empty(), Optional.empty(), List.of());
+                usual.truths(),
+                usual.accepted(),
+                List.of(SOLVER),
+                usual.rejected(),
+                usual.silent(),
+                usual.wrong(),
+                usual.poorCoordinators(),
+                usual.incentives(),
+                usual.copied(),
+                usual.dividends(),
+                usual.bonds(),
+                usual.certifiers(),
+                usual.appellant(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
         accepted(project.ask(task, new ProjectCommand.Decided(reference(), leftOut)));
         assertThat(project.sent(AggregatorCommand.Aggregate.class)
                         .get(0)
@@ -84,13 +99,18 @@ class ProjectPayRulesTest extends ProjectFixture {
         found(Bench.terms());
         gather();
         average();
-        var published =
-                new ProjectCommand.Published(reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of(), List.of());
+        var published = new ProjectCommand.Published(
+                reference(), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of(), List.of());
         refused(
                 project.ask(
                         aggregation,
                         new ProjectCommand.Published(
-                                Hash.digest("old"), blob("model"), Optional.of(AGGREGATOR), List.of(), List.of(), List.of())),
+                                Hash.digest("old"),
+                                blob("model"),
+                                Optional.of(AGGREGATOR),
+                                List.of(),
+                                List.of(),
+                                List.of())),
                 Code.WRONG_PHASE);
         accepted(project.ask(aggregation, published));
         Map<Boolean, List<AccountCommand.Pay>> paid = project.sent(AccountCommand.Pay.class).stream()

@@ -135,7 +135,12 @@ class StakeReuseRulesTest {
                 ProjectCommand.Join.stake(Bench.process(Kind.DAO, "own"), Role.SOLVER, amount, alice.nowMillis),
                 new AccountCommand.Lock(project(1), "solver", Asset.ATN, amount, free, Optional.empty()),
                 new AccountCommand.Lock(
-                        project(1), "solver", Asset.ATN, amount, free - 1, Optional.of(new ProjectCommand.Join(Optional.empty()))))) {
+                        project(1),
+                        "solver",
+                        Asset.ATN,
+                        amount,
+                        free - 1,
+                        Optional.of(new ProjectCommand.Join(Optional.empty()))))) {
             refused(alice.ask(ALICE, command), Code.INSUFFICIENT_FUNDS);
         }
     }
@@ -226,7 +231,10 @@ class StakeReuseRulesTest {
     @Test
     void stake09AFullAccountNeitherFreesAnAwardNorGrowsWithEachProject() {
         var bob = accomplice();
-        accepted(bob.ask(alice.id, new AccountCommand.Credit(BOB.address(), Amount.ofTokens(AccountRules.MAX_LOCKS), Asset.ATN, Optional.empty())));
+        accepted(bob.ask(
+                alice.id,
+                new AccountCommand.Credit(
+                        BOB.address(), Amount.ofTokens(AccountRules.MAX_LOCKS), Asset.ATN, Optional.empty())));
         for (int i = 0; i < AccountRules.MAX_LOCKS; i++) {
             accepted(bob.ask(
                     BOB,

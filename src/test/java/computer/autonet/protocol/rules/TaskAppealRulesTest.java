@@ -95,7 +95,17 @@ class TaskAppealRulesTest extends TaskFixture {
         untilPleading();
         appeal(List.of(SOLVERS.get(1)));
         TaskResult result = judgedAgain(new Vote(
-                List.of(), List.of(), Tables.with(Tables.empty(), SOLVERS.get(1), 10_000L), List.of(), List.of(), List.of(), List.of(), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty()));
+                List.of(),
+                List.of(),
+                Tables.with(Tables.empty(), SOLVERS.get(1), 10_000L),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                Hash.digest("evidence"),
+                Optional.empty(),
+                Tables.empty()));
         assertThat(result.wrong()).containsExactly(new MemberKey(Role.SOLVER, SOLVERS.get(0)));
     }
 
@@ -113,7 +123,8 @@ class TaskAppealRulesTest extends TaskFixture {
     /** A project takes samples where whole trainings last too long: the second committee has no more time than the first. */
     @Test
     void task18Task19AnotherCommitteeRepeatsTheSegmentsThatTheFirstOneDid() {
-        var withRun = new TaskCommand.ShareData(new DataShare(blob("data"), blob("keys"), Optional.of(blob("run")), Optional.empty(), Optional.empty()));
+        var withRun = new TaskCommand.ShareData(new DataShare(
+                blob("data"), blob("keys"), Optional.of(blob("run")), Optional.empty(), Optional.empty()));
         untilSharing(2, Optional.of(Hash.digest("beacon")));
         Sample first = ((TaskState.Sharing) task.state)
                 .seating()

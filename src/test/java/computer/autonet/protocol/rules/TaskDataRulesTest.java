@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 class TaskDataRulesTest extends TaskFixture {
     @Test
     void task18WhoseTrainingIsSampledSharesItsRunAndNobodyElseDoes() {
-        var withRun = new TaskCommand.ShareData(new DataShare(blob("data"), blob("keys"), Optional.of(blob("run")), Optional.empty(), Optional.empty()));
+        var withRun = new TaskCommand.ShareData(new DataShare(
+                blob("data"), blob("keys"), Optional.of(blob("run")), Optional.empty(), Optional.empty()));
         untilSharing(2, Optional.of(Hash.digest("beacon")));
         var evidence = ((TaskState.Sharing) task.state).seating().evidence();
         Sample first = evidence.sample(SOLVERS.get(0)).orElseThrow();
@@ -48,7 +49,12 @@ class TaskDataRulesTest extends TaskFixture {
         refused(
                 task.ask(
                         SOLVERS.get(0),
-                        new TaskCommand.ShareData(new DataShare(blob("data"), blob("keys"), Optional.of(blob("run")), Optional.empty(), Optional.empty()))),
+                        new TaskCommand.ShareData(new DataShare(
+                                blob("data"),
+                                blob("keys"),
+                                Optional.of(blob("run")),
+                                Optional.empty(),
+                                Optional.empty()))),
                 Code.INVALID_ARGUMENT);
     }
 
@@ -62,7 +68,17 @@ class TaskDataRulesTest extends TaskFixture {
         task.deadline();
         assertThat(task.state).isInstanceOf(TaskState.Sealing.class);
         allVote(new Vote(
-                List.of(), List.of(), Tables.with(Tables.empty(), SOLVERS.get(1), 10_000L), List.of(), List.of(), List.of(), List.of(), Tables.empty(), Hash.digest("e"), Optional.empty(), Tables.empty()));
+                List.of(),
+                List.of(),
+                Tables.with(Tables.empty(), SOLVERS.get(1), 10_000L),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                Hash.digest("e"),
+                Optional.empty(),
+                Tables.empty()));
         var result = task.sent(ProjectCommand.Decided.class).get(0).result();
         assertThat(result.silent()).containsExactly(new MemberKey(Role.SOLVER, SOLVERS.get(0)));
         assertThat(result.accepted().stream().map(u -> u.solver())).containsExactly(SOLVERS.get(1));
@@ -70,7 +86,17 @@ class TaskDataRulesTest extends TaskFixture {
 
     private static Vote copied(Vote vote, Identity solver, long part) {
         return new Vote(
-                List.of(), List.of(), vote.scores(), List.of(), vote.rejected(), List.of(), List.of(), Tables.with(Tables.empty(), solver, part), vote.evidence(), Optional.empty(), Tables.empty());
+                List.of(),
+                List.of(),
+                vote.scores(),
+                List.of(),
+                vote.rejected(),
+                List.of(),
+                List.of(),
+                Tables.with(Tables.empty(), solver, part),
+                vote.evidence(),
+                Optional.empty(),
+                Tables.empty());
     }
 
     @Test
@@ -92,8 +118,18 @@ class TaskDataRulesTest extends TaskFixture {
         Vote sealed = copied(vote(0, 0), second, Law.WHOLE);
         COMMITTEE.forEach(c -> seal(c, sealed));
         Identity seat = COMMITTEE.get(0);
-        var rejecting =
-                new Vote(List.of(), List.of(), Tables.with(Tables.empty(), SOLVERS.get(0), 0L), List.of(), List.of(second), List.of(), List.of(), Tables.empty(), SALT, Optional.empty(), Tables.empty());
+        var rejecting = new Vote(
+                List.of(),
+                List.of(),
+                Tables.with(Tables.empty(), SOLVERS.get(0), 0L),
+                List.of(),
+                List.of(second),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                SALT,
+                Optional.empty(),
+                Tables.empty());
         for (Vote unfit : List.of(
                 copied(sealed, second, 0), copied(sealed, second, Law.WHOLE + 1), copied(rejecting, second, 1))) {
             refused(task.ask(seat, new TaskCommand.OpenVote(unfit, SALT)), Code.INVALID_ARGUMENT);
@@ -155,7 +191,18 @@ class TaskDataRulesTest extends TaskFixture {
     void task16WhereAllForgeTheAttemptIsVoidAndAllAreNamed() {
         untilSharing();
         SOLVERS.forEach(solver -> accepted(task.ask(solver, share())));
-        allVote(new Vote(List.of(), List.of(), Tables.empty(), List.of(), List.of(), List.of(), SOLVERS, Tables.empty(), Hash.digest("e"), Optional.empty(), Tables.empty()));
+        allVote(new Vote(
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                List.of(),
+                List.of(),
+                List.of(),
+                SOLVERS,
+                Tables.empty(),
+                Hash.digest("e"),
+                Optional.empty(),
+                Tables.empty()));
         SOLVERS.forEach(solver -> accepted(task.ask(solver, new TaskCommand.Plead(false))));
         assertThat(voided().reason()).isEqualTo(VoidReason.NO_SOLUTION);
         assertThat(voided().wrong()).isEqualTo(MemberKey.all(Role.SOLVER, SOLVERS));

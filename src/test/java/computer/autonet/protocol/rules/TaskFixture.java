@@ -62,7 +62,24 @@ abstract class TaskFixture {
         proposers.forEach(who -> truths.put(
                 who, new TruthSeal(Commitments.truth(PROJECT, 1, who, blob("tc"), blob("truth"), SALT), blob("tc"))));
         return new TaskCommand.Open(new TaskTerms(
-                PROJECT, 1, 1, Commitments.reference(PROJECT, 1, 1), truths, proposers.size() / 2 + 1, Bench.terms().recipe(), blob("base"), Optional.empty(), SOLVERS, data, samples, Law.WHOLE, 3, Bench.terms().phases(), Law.FIRST, Optional.empty(), Optional.empty()));
+                PROJECT,
+                1,
+                1,
+                Commitments.reference(PROJECT, 1, 1),
+                truths,
+                proposers.size() / 2 + 1,
+                Bench.terms().recipe(),
+                blob("base"),
+                Optional.empty(),
+                SOLVERS,
+                data,
+                samples,
+                Law.WHOLE,
+                3,
+                Bench.terms().phases(),
+                Law.FIRST,
+                Optional.empty(),
+                Optional.empty()));
     }
 
     void commit(Identity solver) {
@@ -102,7 +119,17 @@ abstract class TaskFixture {
     static Vote vote(long first, long second) {
         var scores = Tables.with(Tables.<Identity, Long>empty(), SOLVERS.get(0), first);
         return new Vote(
-                List.of(), List.of(), Tables.with(scores, SOLVERS.get(1), second), List.of(), List.of(), List.of(), List.of(), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty());
+                List.of(),
+                List.of(),
+                Tables.with(scores, SOLVERS.get(1), second),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                Hash.digest("evidence"),
+                Optional.empty(),
+                Tables.empty());
     }
 
     /** One vote for each seat. */
@@ -162,6 +189,17 @@ abstract class TaskFixture {
     }
 
     static Vote forged(Identity forger, SortedMap<Identity, Long> scores) {
-        return new Vote(List.of(), List.of(), scores, List.of(), List.of(), List.of(), List.of(forger), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty());
+        return new Vote(
+                List.of(),
+                List.of(),
+                scores,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(forger),
+                Tables.empty(),
+                Hash.digest("evidence"),
+                Optional.empty(),
+                Tables.empty());
     }
 }

@@ -1,6 +1,5 @@
 package computer.autonet.protocol.rules;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Hash;
@@ -13,6 +12,7 @@ import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.VoidReason;
 import computer.autonet.protocol.task.Vote;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -33,7 +33,18 @@ class TaskUnreadableRulesTest extends TaskFixture {
     void task13UpdatesThatNobodyCanReadCountAsSilence() {
         untilSeating();
         seat();
-        allVote(new Vote(List.of(), List.of(), Tables.empty(), List.of(), List.of(), SOLVERS, List.of(), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty()));
+        allVote(new Vote(
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                List.of(),
+                List.of(),
+                SOLVERS,
+                List.of(),
+                Tables.empty(),
+                Hash.digest("evidence"),
+                Optional.empty(),
+                Tables.empty()));
         assertThat(voided().reason()).isEqualTo(VoidReason.NO_SOLUTION);
         assertThat(voided().silent()).isEqualTo(MemberKey.all(Role.SOLVER, SOLVERS));
     }
@@ -67,7 +78,18 @@ class TaskUnreadableRulesTest extends TaskFixture {
     private static Vote unreadable(List<Identity> all, List<Identity> solvers, String evidence) {
         var scores = new TreeMap<Identity, Long>();
         all.stream().filter(solver -> !solvers.contains(solver)).forEach(solver -> scores.put(solver, 10_000L));
-        return new Vote(List.of(), List.of(), scores, List.of(), List.of(), solvers, List.of(), Tables.empty(), Hash.digest(evidence), Optional.empty(), Tables.empty());
+        return new Vote(
+                List.of(),
+                List.of(),
+                scores,
+                List.of(),
+                List.of(),
+                solvers,
+                List.of(),
+                Tables.empty(),
+                Hash.digest(evidence),
+                Optional.empty(),
+                Tables.empty());
     }
 
     /** Each seat can read other updates; most cannot read the first solver's. */
@@ -88,7 +110,17 @@ class TaskUnreadableRulesTest extends TaskFixture {
         assertThat(draw.excluded()).containsAll(SOLVERS);
         seat();
         allVote(new Vote(
-                List.of(), List.of(), Tables.with(Tables.empty(), SOLVERS.get(1), 10_000L), List.of(), List.of(), List.of(), List.of(), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty()));
+                List.of(),
+                List.of(),
+                Tables.with(Tables.empty(), SOLVERS.get(1), 10_000L),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                Hash.digest("evidence"),
+                Optional.empty(),
+                Tables.empty()));
         var result = task.sent(ProjectCommand.Decided.class).get(0).result();
         assertThat(result.silent()).containsExactly(new MemberKey(Role.SOLVER, SOLVERS.get(0)));
         assertThat(result.accepted().stream().map(u -> u.solver())).containsExactly(SOLVERS.get(1));

@@ -1,6 +1,5 @@
 package computer.autonet.protocol.rules;
 
-import java.util.Optional;
 import static computer.autonet.protocol.rules.Bench.BOB;
 import static computer.autonet.protocol.rules.Bench.accepted;
 import static computer.autonet.protocol.rules.Bench.process;
@@ -23,6 +22,7 @@ import computer.autonet.protocol.task.Vote;
 import computer.autonet.protocol.yuma.Fixed;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** How a task's committee is seated and votes, and what its votes decide. */
@@ -30,7 +30,17 @@ class TaskVoteRulesTest extends TaskFixture {
     private static Vote about(List<Identity> unreadable, List<Identity> odd) {
         Vote usual = vote(10_000, 10_000);
         return new Vote(
-                unreadable, odd, usual.scores(), List.of(), List.of(), List.of(), List.of(), Tables.empty(), usual.evidence(), Optional.empty(), Tables.empty());
+                unreadable,
+                odd,
+                usual.scores(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                usual.evidence(),
+                Optional.empty(),
+                Tables.empty());
     }
 
     private void untilVotes() {
@@ -97,7 +107,9 @@ class TaskVoteRulesTest extends TaskFixture {
         untilSeating();
         var one = List.of(new Seat(COMMITTEE.get(0), Tables.empty()));
         refused(
-                task.ask(process(Kind.PROJECT, "other"), new TaskCommand.Committee(one, Tables.empty(), Optional.empty())),
+                task.ask(
+                        process(Kind.PROJECT, "other"),
+                        new TaskCommand.Committee(one, Tables.empty(), Optional.empty())),
                 Code.NOT_AUTHORISED);
         accepted(task.ask(PROJECT, new TaskCommand.Committee(one, Tables.empty(), Optional.empty())));
         assertThat(voided().reason()).isEqualTo(VoidReason.NO_COMMITTEE);
@@ -119,7 +131,19 @@ class TaskVoteRulesTest extends TaskFixture {
                 task.ask(
                         c,
                         new TaskCommand.OpenVote(
-                                new Vote(List.of(), List.of(), Tables.empty(), List.of(), List.of(), List.of(), List.of(), Tables.empty(), Hash.digest("e"), Optional.empty(), Tables.empty()), SALT)),
+                                new Vote(
+                                        List.of(),
+                                        List.of(),
+                                        Tables.empty(),
+                                        List.of(),
+                                        List.of(),
+                                        List.of(),
+                                        List.of(),
+                                        Tables.empty(),
+                                        Hash.digest("e"),
+                                        Optional.empty(),
+                                        Tables.empty()),
+                                SALT)),
                 Code.INVALID_ARGUMENT);
         refused(task.ask(c, new TaskCommand.OpenVote(vote(10_001, 0), SALT)), Code.COMMITMENT_MISMATCH);
         accepted(task.ask(c, new TaskCommand.OpenVote(vote(10_000, 0), SALT)));
@@ -147,7 +171,18 @@ class TaskVoteRulesTest extends TaskFixture {
         untilSeating();
         seat();
         var scores = Tables.with(Tables.<Identity, Long>empty(), SOLVERS.get(0), 500_000L);
-        allVote(new Vote(List.of(), List.of(), scores, List.of(), List.of(SOLVERS.get(1)), List.of(), List.of(), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty()));
+        allVote(new Vote(
+                List.of(),
+                List.of(),
+                scores,
+                List.of(),
+                List.of(SOLVERS.get(1)),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                Hash.digest("evidence"),
+                Optional.empty(),
+                Tables.empty()));
         var result = task.sent(ProjectCommand.Decided.class).get(0).result();
         assertThat(result.accepted().stream().map(u -> u.solver())).containsExactly(SOLVERS.get(0));
         assertThat(result.rejected()).containsExactly(SOLVERS.get(1));
@@ -172,7 +207,17 @@ class TaskVoteRulesTest extends TaskFixture {
 
     private static Vote leavingOut(Vote vote, List<Identity> solvers) {
         return new Vote(
-                List.of(), List.of(), vote.scores(), solvers, vote.rejected(), List.of(), List.of(), Tables.empty(), vote.evidence(), Optional.empty(), Tables.empty());
+                List.of(),
+                List.of(),
+                vote.scores(),
+                solvers,
+                vote.rejected(),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                vote.evidence(),
+                Optional.empty(),
+                Tables.empty());
     }
 
     @Test
@@ -191,7 +236,18 @@ class TaskVoteRulesTest extends TaskFixture {
         untilSeating();
         seat();
         var scores = Tables.with(Tables.<Identity, Long>empty(), SOLVERS.get(0), 0L);
-        var sealed = new Vote(List.of(), List.of(), scores, List.of(), List.of(SOLVERS.get(1)), List.of(), List.of(), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty());
+        var sealed = new Vote(
+                List.of(),
+                List.of(),
+                scores,
+                List.of(),
+                List.of(SOLVERS.get(1)),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                Hash.digest("evidence"),
+                Optional.empty(),
+                Tables.empty());
         COMMITTEE.forEach(seat -> seal(seat, sealed));
         Map.of(
                         List.of(SOLVERS.get(1)), Code.INVALID_ARGUMENT,
@@ -206,7 +262,18 @@ class TaskVoteRulesTest extends TaskFixture {
         untilSeating();
         seat();
         var scores = Tables.with(Tables.<Identity, Long>empty(), SOLVERS.get(0), 0L);
-        var strict = new Vote(List.of(), List.of(), scores, List.of(), List.of(SOLVERS.get(1)), List.of(), List.of(), Tables.empty(), Hash.digest("evidence"), Optional.empty(), Tables.empty());
+        var strict = new Vote(
+                List.of(),
+                List.of(),
+                scores,
+                List.of(),
+                List.of(SOLVERS.get(1)),
+                List.of(),
+                List.of(),
+                Tables.empty(),
+                Hash.digest("evidence"),
+                Optional.empty(),
+                Tables.empty());
         vote(1, strict, vote(0, 0));
         var result = task.sent(ProjectCommand.Decided.class).get(0).result();
         assertThat(result.accepted()).hasSize(2);

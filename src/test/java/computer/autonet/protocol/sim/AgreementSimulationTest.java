@@ -1,6 +1,5 @@
 package computer.autonet.protocol.sim;
 
-import computer.autonet.protocol.storage.Zones;
 import static computer.autonet.protocol.sim.ScriptedNetwork.FUNDS;
 import static computer.autonet.protocol.sim.ScriptedNetwork.PEOPLE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,6 +23,7 @@ import computer.autonet.protocol.storage.Manifest;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.protocol.storage.ShardTree;
 import computer.autonet.protocol.storage.StripeCode;
+import computer.autonet.protocol.storage.Zones;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -47,7 +47,12 @@ class AgreementSimulationTest {
             .map(shard -> ShardTree.of(List.of(ShardTree.segment(shard))))
             .toList();
     private final Manifest manifest = new Manifest(
-            BlobId.of(CONTENT), LAYOUT.size(), LAYOUT, trees.stream().map(ShardTree::root).toList(), List.of(), Zones.ANY);
+            BlobId.of(CONTENT),
+            LAYOUT.size(),
+            LAYOUT,
+            trees.stream().map(ShardTree::root).toList(),
+            List.of(),
+            Zones.ANY);
     private final AgreementTerms terms = new AgreementTerms(
             List.of(new KeptBlob(manifest.root(), LAYOUT.chunks(), List.of())),
             PLACES,

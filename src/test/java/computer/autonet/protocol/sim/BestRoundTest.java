@@ -83,7 +83,8 @@ class BestRoundTest {
     void best02WithoutTheTermABaseLossIsRefusedAndTheLastRoundIsTheResult() {
         var project = project(1, ScriptedProject.terms(3, 2), 1, 2, 3);
         ScriptedMember eager = project.coordinators.get(0);
-        eager.report = task -> new RoundReport("accuracy", 500_000, 1_000_000, List.of(), 1, Optional.empty(), Optional.empty());
+        eager.report = task ->
+                new RoundReport("accuracy", 500_000, 1_000_000, List.of(), 1, Optional.empty(), Optional.empty());
         project.start().finish();
 
         assertThat(project.settled().get(0).silent()).containsExactly(eager.key.identity());

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
-import computer.autonet.protocol.project.bounty.BountyRound;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectStaffing;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.project.bounty.BountyRound;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.BountyFloor;
 import java.util.List;

@@ -21,15 +21,15 @@ import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Outcome;
-import computer.autonet.protocol.project.bounty.BountyRound;
 import computer.autonet.protocol.project.ContestedWork;
-import computer.autonet.protocol.project.bounty.HolderOutcome;
-import computer.autonet.protocol.project.bounty.HolderPay;
 import computer.autonet.protocol.project.OpenProjects;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectStaffing;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.project.bounty.BountyRound;
+import computer.autonet.protocol.project.bounty.HolderOutcome;
+import computer.autonet.protocol.project.bounty.HolderPay;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.BountyFit;
 import computer.autonet.protocol.task.BountyTerms;
@@ -190,7 +190,18 @@ class BountyRulesTest {
                         new BountyFit(fit.removedMicros(), fit.weights(), plus(fit.shares(), 10), fit.redundant())));
         sim.lies.put(
                 sim.seats.get(2),
-                vote -> new Vote(List.of(), List.of(), vote.scores(), List.of(), vote.rejected(), List.of(), List.of(), Tables.empty(), vote.evidence(), Optional.empty(), Tables.empty()));
+                vote -> new Vote(
+                        List.of(),
+                        List.of(),
+                        vote.scores(),
+                        List.of(),
+                        vote.rejected(),
+                        List.of(),
+                        List.of(),
+                        Tables.empty(),
+                        vote.evidence(),
+                        Optional.empty(),
+                        Tables.empty()));
         sim.start().until(() -> !sim.state().summaries().isEmpty());
 
         assertThat(sim.state().summaries().get(0).silent())

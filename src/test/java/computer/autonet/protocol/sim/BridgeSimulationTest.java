@@ -232,7 +232,12 @@ class BridgeSimulationTest {
                 0,
                 constitution,
                 new ConstitutionCommand.ProposeAmendment(
-                        "Upgrade", "b", "", new TreeMap<>(Map.of("rules-version", 2L)), Optional.empty(), Optional.empty()));
+                        "Upgrade",
+                        "b",
+                        "",
+                        new TreeMap<>(Map.of("rules-version", 2L)),
+                        Optional.empty(),
+                        Optional.empty()));
         var amendment = run.world
                 .read(constitution, ConstitutionState.class)
                 .orElseThrow()
@@ -359,7 +364,18 @@ class BridgeSimulationTest {
     /** A market of person 5 whose account holds royalties for an address behind this bridge. */
     private static ProcessId marketWithRoyalties(Run run, ProcessId bridge) {
         var terms = new MarketTerms(
-                new ProcessId(Kind.PROJECT, ROOT), new ProcessId(Kind.COURT, ROOT), 200_000, ROOT, Optional.of(new ChainBeneficiary(bridge, ADDRESS)), Amount.ZERO, 60_000, 60_000, Optional.empty(), false, List.of(), Optional.empty());
+                new ProcessId(Kind.PROJECT, ROOT),
+                new ProcessId(Kind.COURT, ROOT),
+                200_000,
+                ROOT,
+                Optional.of(new ChainBeneficiary(bridge, ADDRESS)),
+                Amount.ZERO,
+                60_000,
+                60_000,
+                Optional.empty(),
+                false,
+                List.of(),
+                Optional.empty());
         run.send(5, new AccountCommand.Create(new MarketCommand.Found(PEOPLE.get(5), terms, Optional.empty())));
         ProcessId market = ProcessId.created(MarketRules.KIND, run.world.account(PEOPLE.get(5)), 0, 0);
         run.send(5, new AccountCommand.Transfer(market.hash(), OUTSIDE));

@@ -6,6 +6,7 @@ import static computer.autonet.protocol.sim.Workshop.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.app.bench.sim.SimulatedProcess.Stored;
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.audit.AuditReport;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;
@@ -17,7 +18,6 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.GenesisCodec;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.challenge.ChallengeFiler;
 import computer.autonet.engine.challenge.ComputingJuror;
 import computer.autonet.engine.work.SoftmaxTrainer;

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.base.Identity;
-import computer.autonet.protocol.project.check.CheckJob;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.project.check.CheckJob;
 import computer.autonet.protocol.project.check.UpdateCheck;
 import computer.autonet.protocol.sim.ScriptedMember.Conduct;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package computer.autonet.protocol.sim;
 
-import java.util.Optional;
 import static computer.autonet.protocol.sim.ScriptedProject.CHECKED;
 import static computer.autonet.protocol.sim.ScriptedProject.REWARD;
 import static computer.autonet.protocol.sim.ScriptedProject.terms;
@@ -16,6 +15,7 @@ import computer.autonet.protocol.sim.ScriptedMember.Conduct;
 import computer.autonet.protocol.task.ScalingTerms;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -63,7 +63,15 @@ class CheckPropertiesTest {
     private static void assertInvariants(long seed, boolean headStart) {
         var random = new SplittableRandom(seed);
         int slots = random.nextInt(1, 5);
-        var scaling = new ScalingTerms(600_000, 0, true, true, ScriptedProject.QUORUM.filter(quorum -> seed % 4 != 0), Optional.empty(), 0, false);
+        var scaling = new ScalingTerms(
+                600_000,
+                0,
+                true,
+                true,
+                ScriptedProject.QUORUM.filter(quorum -> seed % 4 != 0),
+                Optional.empty(),
+                0,
+                false);
         var project = project(
                         seed,
                         slots,

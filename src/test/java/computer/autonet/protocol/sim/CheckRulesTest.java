@@ -18,9 +18,6 @@ import computer.autonet.protocol.process.Origin;
 import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.process.Outgoing;
 import computer.autonet.protocol.process.Refusal;
-import computer.autonet.protocol.project.check.CheckBond;
-import computer.autonet.protocol.project.check.CheckJob;
-import computer.autonet.protocol.project.check.CheckStep;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectBudget;
@@ -32,6 +29,9 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.ScalingState;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.project.check.CheckBond;
+import computer.autonet.protocol.project.check.CheckJob;
+import computer.autonet.protocol.project.check.CheckStep;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.sim.ScriptedMember.Conduct;
 import computer.autonet.protocol.task.Quorum;
@@ -284,7 +284,15 @@ class CheckRulesTest {
                 new ScalingTerms(-1, 0, false, false, Optional.empty(), Optional.empty(), 0, false),
                 new ScalingTerms(0, 1, false, false, Optional.empty(), Optional.empty(), 0, false),
                 new ScalingTerms(0, 0, false, false, Optional.of(new Quorum(0, 0, 0)), Optional.empty(), 0, false),
-                new ScalingTerms(0, 0, false, false, Optional.of(new Quorum(1_000, Long.MAX_VALUE, 0)), Optional.empty(), 0, false))) {
+                new ScalingTerms(
+                        0,
+                        0,
+                        false,
+                        false,
+                        Optional.of(new Quorum(1_000, Long.MAX_VALUE, 0)),
+                        Optional.empty(),
+                        0,
+                        false))) {
             assertThat(terms(2, 3, unfit, 0, REWARD).unfit(LAW).map(Refusal::code))
                     .contains(Code.INVALID_ARGUMENT);
         }

@@ -68,7 +68,15 @@ class CopiedKeySharesTest {
                     return super.vote(
                             task,
                             new TaskState.Evidence(
-                                    evidence.terms(), evidence.commitments(), evidence.truths(), evidence.solutions(), evidence.keys(), Tables.with(evidence.data(), identity(FORGER), used), evidence.beacon(), List.of(), List.of()));
+                                    evidence.terms(),
+                                    evidence.commitments(),
+                                    evidence.truths(),
+                                    evidence.solutions(),
+                                    evidence.keys(),
+                                    Tables.with(evidence.data(), identity(FORGER), used),
+                                    evidence.beacon(),
+                                    List.of(),
+                                    List.of()));
                 }
             };
         }

@@ -1,6 +1,5 @@
 package computer.autonet.protocol.sim;
 
-import computer.autonet.protocol.proposal.Remark;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.app.bench.sim.SimulatedProcess.Stored;
@@ -39,6 +38,7 @@ import computer.autonet.protocol.proposal.Chain;
 import computer.autonet.protocol.proposal.Motion;
 import computer.autonet.protocol.proposal.ProposalCommand;
 import computer.autonet.protocol.proposal.ProposalState;
+import computer.autonet.protocol.proposal.Remark;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -137,7 +137,8 @@ final class Debate {
     }
 
     private Charter charter() {
-        var vote = new Procedure.Vote(world.random.nextInt(2) * 1_500L, 3_000, 600, 100_000, 500_001, world.chance(80), false);
+        var vote = new Procedure.Vote(
+                world.random.nextInt(2) * 1_500L, 3_000, 600, 100_000, 500_001, world.chance(80), false);
         var deposit = new Deposit(Asset.ATN, Amount.ofTokens(10));
         List<Identity> registrars = List.of(people.get(1).identity);
         Procedure signatures = new Procedure.Signatures(3, 5_000);
@@ -153,17 +154,35 @@ final class Debate {
     /** Members stop what they approved by approving something else, so nobody has a veto. */
     private static Charter approving(Charter charter) {
         return new Charter(
-                charter.electorate(), charter.procedure(), charter.delayMillis(), charter.changeDelayMillis(), charter.spending(), charter.spendingMillis(), Optional.empty(), charter.topics(), charter.moderators(), Optional.empty());
+                charter.electorate(),
+                charter.procedure(),
+                charter.delayMillis(),
+                charter.changeDelayMillis(),
+                charter.spending(),
+                charter.spendingMillis(),
+                Optional.empty(),
+                charter.topics(),
+                charter.moderators(),
+                Optional.empty());
     }
 
     private Charter charter(Electorate electorate, Procedure procedure) {
         return new Charter(
-                electorate, procedure, 800, 1_600, Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(200)), 20_000, world.chance(50)
+                electorate,
+                procedure,
+                800,
+                1_600,
+                Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(200)),
+                20_000,
+                world.chance(50)
                         ? Optional.of(new VetoRight(
                                 List.of(people.get(2).identity, people.get(3).identity),
                                 1 + world.random.nextInt(2),
                                 600_000))
-                        : Optional.empty(), List.of("money"), List.of(people.get(4).identity), Optional.empty());
+                        : Optional.empty(),
+                List.of("money"),
+                List.of(people.get(4).identity),
+                Optional.empty());
     }
 
     private void found(Party founder) {
@@ -216,7 +235,12 @@ final class Debate {
             guardian.act(
                     constitution,
                     new ConstitutionCommand.ProposeAmendment(
-                            "governor", "it may", "", Tables.empty(), organisations.stream().findFirst(), Optional.empty()));
+                            "governor",
+                            "it may",
+                            "",
+                            Tables.empty(),
+                            organisations.stream().findFirst(),
+                            Optional.empty()));
         } else if (state.governor().isEmpty()) {
             guardian.act(constitution, new ConstitutionCommand.GiveOpinion(1, true, ""));
         }

@@ -86,7 +86,16 @@ class DeploymentSimulationTest {
             circle = ProcessId.created(Kind.DAO, account(0), 0, 0);
             id = ProcessId.created(DeploymentRules.KIND, account(1), 0, 0);
             var charter = new Charter(
-                    new Electorate.Named(), new Procedure.Signatures(2, LIFE), 0, 0, Tables.with(Tables.empty(), Asset.ATN, TREASURY), LIFE, Optional.empty(), List.of(), List.of(), Optional.empty());
+                    new Electorate.Named(),
+                    new Procedure.Signatures(2, LIFE),
+                    0,
+                    0,
+                    Tables.with(Tables.empty(), Asset.ATN, TREASURY),
+                    LIFE,
+                    Optional.empty(),
+                    List.of(),
+                    List.of(),
+                    Optional.empty());
             send(
                     0,
                     account(0),

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
@@ -16,7 +17,6 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.account.RecentEarnings;
 import computer.autonet.codec.Ids;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.port.keys.Keys;
 import computer.autonet.port.market.MarketModel;

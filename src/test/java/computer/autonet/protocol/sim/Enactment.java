@@ -1,12 +1,12 @@
 package computer.autonet.protocol.sim;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.protocol.constitution.ConstitutionCommand;
 import computer.autonet.protocol.constitution.ConstitutionState;
 import computer.autonet.protocol.law.Parameter;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Changes the law of a {@link World} whose only guardian is known. */
@@ -16,7 +16,10 @@ final class Enactment {
     /** Proposes and adopts the change, and waits until it is in force. */
     static void of(World world, Party guardian, Parameter parameter, long value) {
         var changes = new TreeMap<>(Map.of(parameter.label(), value));
-        guardian.act(world.constitution(), new ConstitutionCommand.ProposeAmendment("Change", "b", "", changes, Optional.empty(), Optional.empty()));
+        guardian.act(
+                world.constitution(),
+                new ConstitutionCommand.ProposeAmendment(
+                        "Change", "b", "", changes, Optional.empty(), Optional.empty()));
         var amendments = world.read(world.constitution(), ConstitutionState.class)
                 .orElseThrow()
                 .amendments();

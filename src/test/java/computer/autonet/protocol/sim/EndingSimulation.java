@@ -113,9 +113,10 @@ final class EndingSimulation {
             workshop.solverData = this == SOLVER_DATA || this == PRIVATE_DATA;
             workshop.privateData = this == PRIVATE_DATA;
             if (round() > 1) {
-                workshop.scaling = Optional.of(new ScalingTerms(0, 0, false, true, Optional.empty(), Optional.empty(), 0, false)
-                        .withHeadStart(this == HEAD_START)
-                        .withJoiningTime(100_000_000));
+                workshop.scaling =
+                        Optional.of(new ScalingTerms(0, 0, false, true, Optional.empty(), Optional.empty(), 0, false)
+                                .withHeadStart(this == HEAD_START)
+                                .withJoiningTime(100_000_000));
             }
             if (this == CHALLENGE_WINDOW) {
                 ProcessId court = workshop.world.owned(Kind.COURT, workshop.world.genesis.networkId());

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -16,7 +17,6 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;

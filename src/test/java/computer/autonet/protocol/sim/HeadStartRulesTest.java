@@ -6,15 +6,15 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
-import computer.autonet.protocol.project.check.CheckJob;
-import computer.autonet.protocol.project.check.CheckStep;
-import computer.autonet.protocol.project.check.CheckerRecord;
 import computer.autonet.protocol.project.HeadStart;
 import computer.autonet.protocol.project.Lineup;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.ScalingState;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.project.check.CheckJob;
+import computer.autonet.protocol.project.check.CheckStep;
+import computer.autonet.protocol.project.check.CheckerRecord;
 import computer.autonet.protocol.sim.ScriptedMember.Conduct;
 import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.protocol.task.TaskState;
@@ -59,7 +59,8 @@ class HeadStartRulesTest {
 
     /** Fifteen solvers, and no quorum that would replace a stalling checker. */
     private static ScriptedProject patientProject(long seed) {
-        var scaling = new ScalingTerms(0, 0, true, true, Optional.empty(), Optional.empty(), 0, false).withHeadStart(true);
+        var scaling =
+                new ScalingTerms(0, 0, true, true, Optional.empty(), Optional.empty(), 0, false).withHeadStart(true);
         var project = ScriptedProject.atVersion4(seed, terms(4, scaling), 15, 3);
         project.coordinators.forEach(seat -> seat.voteMillis = VALIDATION_MILLIS);
         return project;

@@ -2,13 +2,13 @@ package computer.autonet.protocol.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Identity;
 import computer.autonet.client.RefusedException;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.protocol.committee.Candidate;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.committee.CommitteeState;

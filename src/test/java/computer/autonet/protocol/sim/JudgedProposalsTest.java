@@ -196,7 +196,18 @@ class JudgedProposalsTest {
                 1, List.of(identity(0)), Amount.ofTokens(10), List.of(identity(0)), World.Faults.NONE, Law.FIRST, true);
         NetworkClient client = new Machine(world, new HashMap<>(), 0, WorkListener.NONE).client();
         var terms = new MarketTerms(
-                workshop.project(), court, 0, identity(0).address(), Optional.empty(), Amount.ZERO, 1_000, 1_000, Optional.empty(), false, List.of(), Optional.empty());
+                workshop.project(),
+                court,
+                0,
+                identity(0).address(),
+                Optional.empty(),
+                Amount.ZERO,
+                1_000,
+                1_000,
+                Optional.empty(),
+                false,
+                List.of(),
+                Optional.empty());
         for (Founding founding : List.of(
                 new MarketCommand.Found(identity(0), terms, Optional.empty()),
                 new DaoCommand.Found(identity(0), "club", "", charter, List.of(identity(0))))) {

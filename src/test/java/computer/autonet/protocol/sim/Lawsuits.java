@@ -198,7 +198,16 @@ final class Lawsuits {
             return;
         }
         var charter = new Charter(
-                new Electorate.Named(), new Procedure.Jury(court.orElseThrow(), 4_000), 500, 500, Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(20)), 20_000, Optional.empty(), List.of(), List.of(), Optional.empty());
+                new Electorate.Named(),
+                new Procedure.Jury(court.orElseThrow(), 4_000),
+                500,
+                500,
+                Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(20)),
+                20_000,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty());
         founder.act(
                 world.account(founder.identity),
                 new AccountCommand.Create(

@@ -258,11 +258,31 @@ class MarketSimulationTest {
         submit(
                 BUYER,
                 new MarketCommand.Ask(
-                        ask.tab(), ask.provider(), 1, ask.price(), 10, ask.envelope(), ask.hint(), Hash.digest("other"), ask.input(), Optional.empty(), false));
+                        ask.tab(),
+                        ask.provider(),
+                        1,
+                        ask.price(),
+                        10,
+                        ask.envelope(),
+                        ask.hint(),
+                        Hash.digest("other"),
+                        ask.input(),
+                        Optional.empty(),
+                        false));
         submit(
                 BUYER,
                 new MarketCommand.Ask(
-                        sim.buyer("1").tab(), ask.provider(), 1, ask.price(), 10, ask.envelope(), ask.hint(), ask.saltHash(), ask.input(), Optional.empty(), false));
+                        sim.buyer("1").tab(),
+                        ask.provider(),
+                        1,
+                        ask.price(),
+                        10,
+                        ask.envelope(),
+                        ask.hint(),
+                        ask.saltHash(),
+                        ask.input(),
+                        Optional.empty(),
+                        false));
         sim.finish();
         assertThat(sim.logged(MarketEvent.Declined.class)).hasSize(2);
     }
@@ -290,7 +310,9 @@ class MarketSimulationTest {
                                 Tables.at(sim.state().tabs(), tab).lock())));
         var answer = new MarketCommand.Answer(request, 10, Bytes.EMPTY, Optional.empty());
         refused("NOT_YOURS", () -> submit(DEAR, answer));
-        refused("INVALID_ARGUMENT", () -> submit(CHEAP, new MarketCommand.Answer(request, 11, Bytes.EMPTY, Optional.empty())));
+        refused(
+                "INVALID_ARGUMENT",
+                () -> submit(CHEAP, new MarketCommand.Answer(request, 11, Bytes.EMPTY, Optional.empty())));
         submit(CHEAP, answer);
         refused("ALREADY_DONE", () -> submit(CHEAP, answer));
         sim.finish();

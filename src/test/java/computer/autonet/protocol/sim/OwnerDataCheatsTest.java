@@ -190,7 +190,17 @@ class OwnerDataCheatsTest {
                                 .thenApply(vote -> !lies
                                         ? vote
                                         : new Vote(
-                                                        List.of(), List.of(), Tables.without(vote.scores(), identity(1)), List.of(), List.of(), List.of(), List.of(identity(1)), Tables.empty(), vote.evidence(), Optional.empty(), Tables.empty())
+                                                        List.of(),
+                                                        List.of(),
+                                                        Tables.without(vote.scores(), identity(1)),
+                                                        List.of(),
+                                                        List.of(),
+                                                        List.of(),
+                                                        List.of(identity(1)),
+                                                        Tables.empty(),
+                                                        vote.evidence(),
+                                                        Optional.empty(),
+                                                        Tables.empty())
                                                 .with(vote.report().orElseThrow()));
                     }
                 };

@@ -9,8 +9,8 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.client.encryption.ProjectCiphers;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.work.Stake;
@@ -254,7 +254,23 @@ class OwnerDataWorkshop {
 
     private ProjectTerms onSolverData(ProjectTerms terms) {
         return new ProjectTerms(
-                terms.name(), terms.recipe(), terms.initialModel(), rounds, reward, terms.solvers(), terms.coordinators(), 1, List.of(), ATTEMPTS, phases, privateData, samples, privateData ? 0 : ProjectTerms.USUAL_SHARE, privateData ? ProjectTerms.USUAL_SHARE : 0, Optional.empty(), Optional.empty());
+                terms.name(),
+                terms.recipe(),
+                terms.initialModel(),
+                rounds,
+                reward,
+                terms.solvers(),
+                terms.coordinators(),
+                1,
+                List.of(),
+                ATTEMPTS,
+                phases,
+                privateData,
+                samples,
+                privateData ? 0 : ProjectTerms.USUAL_SHARE,
+                privateData ? ProjectTerms.USUAL_SHARE : 0,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** The events of this type in a process's log. */

@@ -1,6 +1,5 @@
 package computer.autonet.protocol.sim;
 
-import computer.autonet.base.Tables;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -11,6 +10,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
@@ -403,7 +403,11 @@ final class Party {
             act(
                     task,
                     new TaskCommand.ShareData(new DataShare(
-                            blob("data", identity.address()), blob("keys", task.hash()), s.seating().evidence().sample(identity).map(sample -> blob("run", sample.seed())), Optional.empty(), Optional.empty())));
+                            blob("data", identity.address()),
+                            blob("keys", task.hash()),
+                            s.seating().evidence().sample(identity).map(sample -> blob("run", sample.seed())),
+                            Optional.empty(),
+                            Optional.empty())));
         } else if (state instanceof TaskState.Pleading s && s.awaits(identity) && !isSilent("plead", task.hash())) {
             act(task, new TaskCommand.Plead(lies("plead", task.hash())));
         } else if (state instanceof TaskState.Sealing s
@@ -470,29 +474,105 @@ final class Party {
         if (!lies("vote", terms.reference())) {
             return day == 1
                     ? Vote.blind(truths, evidenceDigest)
-                    : new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest, Optional.empty(), Tables.empty());
+                    : new Vote(
+                            unread,
+                            odd,
+                            scores,
+                            unaveraged,
+                            rejected,
+                            unreadable,
+                            forged,
+                            copied,
+                            evidenceDigest,
+                            Optional.empty(),
+                            Tables.empty());
         }
         return switch (Math.floorMod(salt("lie", terms.reference()).hashCode(), 7)) {
             case 0 ->
-                new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, identity.address(), Optional.empty(), Tables.empty());
+                new Vote(
+                        unread,
+                        odd,
+                        scores,
+                        unaveraged,
+                        rejected,
+                        unreadable,
+                        forged,
+                        copied,
+                        identity.address(),
+                        Optional.empty(),
+                        Tables.empty());
             case 1 -> Vote.blind(truths, evidenceDigest);
             case 2 -> {
                 scores.replaceAll((solver, score) -> score / 2 + 50_000);
-                yield new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest, Optional.empty(), Tables.empty());
+                yield new Vote(
+                        unread,
+                        odd,
+                        scores,
+                        unaveraged,
+                        rejected,
+                        unreadable,
+                        forged,
+                        copied,
+                        evidenceDigest,
+                        Optional.empty(),
+                        Tables.empty());
             }
             case 3 -> {
                 scores.replaceAll((solver, score) -> -1L);
-                yield new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest, Optional.empty(), Tables.empty());
+                yield new Vote(
+                        unread,
+                        odd,
+                        scores,
+                        unaveraged,
+                        rejected,
+                        unreadable,
+                        forged,
+                        copied,
+                        evidenceDigest,
+                        Optional.empty(),
+                        Tables.empty());
             }
             case 4 ->
                 new Vote(
-                        List.of(), List.of(), new TreeMap<>(), List.of(), List.of(), List.copyOf(evidence.solutions().keySet()), List.of(), Tables.empty(), evidenceDigest, Optional.empty(), Tables.empty());
+                        List.of(),
+                        List.of(),
+                        new TreeMap<>(),
+                        List.of(),
+                        List.of(),
+                        List.copyOf(evidence.solutions().keySet()),
+                        List.of(),
+                        Tables.empty(),
+                        evidenceDigest,
+                        Optional.empty(),
+                        Tables.empty());
             case 5 -> {
                 scores.replaceAll((solver, score) -> Long.MAX_VALUE);
-                yield new Vote(unread, odd, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest, Optional.empty(), Tables.empty());
+                yield new Vote(
+                        unread,
+                        odd,
+                        scores,
+                        unaveraged,
+                        rejected,
+                        unreadable,
+                        forged,
+                        copied,
+                        evidenceDigest,
+                        Optional.empty(),
+                        Tables.empty());
             }
             default ->
-                new Vote(truths, truths, scores, unaveraged, rejected, unreadable, forged, copied, evidenceDigest, Optional.empty(), Tables.empty());
+                new Vote(
+                        truths,
+                        truths,
+                        scores,
+                        unaveraged,
+                        rejected,
+                        unreadable,
+                        forged,
+                        copied,
+                        evidenceDigest,
+                        Optional.empty(),
+                        Tables.empty());
         };
     }
 

@@ -2,9 +2,9 @@ package computer.autonet.protocol.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.Shell;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectEvent;
@@ -33,7 +33,8 @@ class ProjectCancellationTest {
     private static OwnerDataWorkshop workshop(long seed, boolean checkers) {
         var workshop = new OwnerDataWorkshop(seed);
         workshop.rounds = 8;
-        workshop.scaling = Optional.of(new ScalingTerms(0, 0, false, true, Optional.empty(), Optional.empty(), 0, false))
+        workshop.scaling = Optional.of(
+                        new ScalingTerms(0, 0, false, true, Optional.empty(), Optional.empty(), 0, false))
                 .filter(terms -> checkers);
         return workshop;
     }

@@ -35,7 +35,8 @@ class ProjectFeeTest {
     private static final Offset<Double> ROUNDING = within(1e-9);
 
     /** Without a quorum, so that a round waits for every member, and fines the silent ones. */
-    private static final ScalingTerms PATIENT = new ScalingTerms(600_000, 0, true, true, Optional.empty(), Optional.empty(), 0, false);
+    private static final ScalingTerms PATIENT =
+            new ScalingTerms(600_000, 0, true, true, Optional.empty(), Optional.empty(), 0, false);
 
     private static ScriptedProject project(Law law) {
         return ScriptedProject.under(law, 1, ScriptedProject.terms(2, 2), 4, 3);

@@ -119,10 +119,15 @@ final class Puzzles {
     private static Plan plan() {
         Amount reward = Amount.ofTokens(2);
         return new Plan(
-                "puzzle", "", List.of(
+                "puzzle",
+                "",
+                List.of(
                         new Piece("first", "", 2, 0, List.of(), reward, ""),
                         new Piece("second", "", 2, 5, List.of(), reward, "care"),
-                        new Piece("third", "", 2, 0, List.of(1, 2), reward, "")), Reducer.SUM, new ProblemTerms(3, Amount.ofTokens(5), 2_500, 2_500, 120_000), Optional.empty());
+                        new Piece("third", "", 2, 0, List.of(1, 2), reward, "")),
+                Reducer.SUM,
+                new ProblemTerms(3, Amount.ofTokens(5), 2_500, 2_500, 120_000),
+                Optional.empty());
     }
 
     private void pose(Party asking, int person) {

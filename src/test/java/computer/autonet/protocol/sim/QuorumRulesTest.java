@@ -9,12 +9,12 @@ import static org.assertj.core.api.Assertions.within;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
-import computer.autonet.protocol.project.check.CheckJob;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.project.check.CheckJob;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.sim.ScriptedMember.Conduct;
 import computer.autonet.protocol.task.Quorum;
@@ -157,8 +157,13 @@ class QuorumRulesTest {
 
     @Test
     void quorum07AFloorForVotesNeedsVersion4AndMustFitTheTimeToVote() {
-        LongFunction<ProjectTerms> withFloor = millis ->
-                terms(1, 2, new ScalingTerms(0, 0, false, true, Optional.of(new Quorum(1_000, 0, millis)), Optional.empty(), 0, false), 0, REWARD);
+        LongFunction<ProjectTerms> withFloor = millis -> terms(
+                1,
+                2,
+                new ScalingTerms(
+                        0, 0, false, true, Optional.of(new Quorum(1_000, 0, millis)), Optional.empty(), 0, false),
+                0,
+                REWARD);
         Law law = ScriptedProject.LAW.with(Parameter.RULES_VERSION, 4);
         long longest = withFloor.apply(0).phases().sealMillis();
 

@@ -183,7 +183,8 @@ class ReportSimulationTest {
 
     @Test
     void report03PanelsSeeWhatABountyPredictsOnALineOfItsOwn() {
-        var offer = new BountyTerms(SimulatedBounty.BOUNTY, 2, 0, "dissident", List.of("religion", "x\nOwner: police"), Optional.empty());
+        var offer = new BountyTerms(
+                SimulatedBounty.BOUNTY, 2, 0, "dissident", List.of("religion", "x\nOwner: police"), Optional.empty());
         String facts = ReportTrial.facts(
                 workshop.start().project(),
                 SimulatedBounty.terms(1, Optional.empty(), offer),
@@ -279,7 +280,18 @@ class ReportSimulationTest {
     void report07ProvidersAndBatchSellersStopButTheModelIsKept() {
         BlobId model = workshop.start().finish().state().models().get(0);
         var terms = new MarketTerms(
-                workshop.project(), workshop.court, 0, identity(OWNER).address(), Optional.empty(), Amount.ZERO, 60_000, 60_000, Optional.empty(), false, List.of(), Optional.empty());
+                workshop.project(),
+                workshop.court,
+                0,
+                identity(OWNER).address(),
+                Optional.empty(),
+                Amount.ZERO,
+                60_000,
+                60_000,
+                Optional.empty(),
+                false,
+                List.of(),
+                Optional.empty());
         MarketClient market = MarketClient.create(workshop.client(), key(OWNER), terms);
         try (var direct = provider(market).start();
                 var batch = provider(batchMarket(model)).start();

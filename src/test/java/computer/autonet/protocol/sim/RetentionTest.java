@@ -121,7 +121,14 @@ class RetentionTest {
                 2,
                 workshop.phases,
                 0,
-                new OwnerData(shards, BlobId.of(new byte[1]), Optional.empty(), false, false, Optional.empty(), Optional.empty()));
+                new OwnerData(
+                        shards,
+                        BlobId.of(new byte[1]),
+                        Optional.empty(),
+                        false,
+                        false,
+                        Optional.empty(),
+                        Optional.empty()));
         ProcessId project = court.submit(
                         8,
                         new AccountCommand.Create(

@@ -65,7 +65,16 @@ class RevocationSimulationTest {
                     .created(account)
                     .get(0);
             var charter = new Charter(
-                    new Electorate.People(PEOPLE.subList(0, 1)), new Procedure.Vote(0, VOTING_MILLIS, 1_000, 200_000, 500_001, false, false), 0, 0, Tables.empty(), 1, Optional.empty(), List.of(), List.of(), Optional.empty());
+                    new Electorate.People(PEOPLE.subList(0, 1)),
+                    new Procedure.Vote(0, VOTING_MILLIS, 1_000, 200_000, 500_001, false, false),
+                    0,
+                    0,
+                    Tables.empty(),
+                    1,
+                    Optional.empty(),
+                    List.of(),
+                    List.of(),
+                    Optional.empty());
             var club = new DaoCommand.Found(PEOPLE.get(0), "club", "", charter, List.of());
             dao = send(0, account, new AccountCommand.Create(club))
                     .created(account)

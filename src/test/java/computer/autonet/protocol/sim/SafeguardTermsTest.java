@@ -6,13 +6,13 @@ import static computer.autonet.protocol.sim.Workshop.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.Town;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.challenge.ChallengeTerms;

@@ -1,6 +1,5 @@
 package computer.autonet.protocol.sim;
 
-import java.util.Optional;
 import computer.autonet.app.bench.sim.SimulatedProcess.Stored;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
@@ -36,6 +35,7 @@ import computer.autonet.protocol.solver.SolverCommand;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -167,7 +167,23 @@ final class Scenario {
     private ProjectTerms terms() {
         int truths = world.chance(30) ? 1 : 3;
         return new ProjectTerms(
-                "simulated", new Recipe("mlp", 8, 8, 10, 1, 100, 32, 10_000, 32), BlobId.of(new byte[] {1}), 1 + world.random.nextInt(3), Amount.ofTokens(50).plus(new Amount(BigInteger.valueOf(world.random.nextInt(1_000)))), 1 + world.random.nextInt(3), 3, truths, truths == 1 ? List.of(parties.get(1).identity, parties.get(2).identity) : List.of(), 1 + world.random.nextInt(3), new PhaseTimes(2_000, 2_000, 1_500, 2_500, 2_000, 2_000), false, world.chance(30) ? 1 : 0, 333_333L + 111_111L * truths, 0, Optional.empty(), Optional.empty());
+                "simulated",
+                new Recipe("mlp", 8, 8, 10, 1, 100, 32, 10_000, 32),
+                BlobId.of(new byte[] {1}),
+                1 + world.random.nextInt(3),
+                Amount.ofTokens(50).plus(new Amount(BigInteger.valueOf(world.random.nextInt(1_000)))),
+                1 + world.random.nextInt(3),
+                3,
+                truths,
+                truths == 1 ? List.of(parties.get(1).identity, parties.get(2).identity) : List.of(),
+                1 + world.random.nextInt(3),
+                new PhaseTimes(2_000, 2_000, 1_500, 2_500, 2_000, 2_000),
+                false,
+                world.chance(30) ? 1 : 0,
+                333_333L + 111_111L * truths,
+                0,
+                Optional.empty(),
+                Optional.empty());
     }
 
     private void found() {
@@ -284,7 +300,8 @@ final class Scenario {
             changes.put("solver-pay", 500_000L + world.random.nextInt(10) * 10_000L);
             changes.put("committees", 1L + world.random.nextInt(2));
             changes.put("tick-grace", 2_000L + world.random.nextInt(500));
-            var amendment = new ConstitutionCommand.ProposeAmendment("a", "b", "", changes, Optional.empty(), Optional.empty());
+            var amendment =
+                    new ConstitutionCommand.ProposeAmendment("a", "b", "", changes, Optional.empty(), Optional.empty());
             Party stranger = parties.get(5);
             if (world.chance(50)) {
                 owner.act(world.constitution(), amendment);

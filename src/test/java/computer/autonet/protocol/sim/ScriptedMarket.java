@@ -38,7 +38,18 @@ record ScriptedMarket(ScriptedNetwork network, ProcessId id) {
     /** {@code royalty} is in millionths. */
     static ScriptedMarket create(ScriptedNetwork network, long royalty) {
         var terms = new MarketTerms(
-                new ProcessId(Kind.PROJECT, NAME), new ProcessId(Kind.COURT, NAME), royalty, PEOPLE.get(0).address(), Optional.empty(), Amount.ZERO, ANSWER_MILLIS, ANSWER_MILLIS, Optional.empty(), false, List.of(), Optional.empty());
+                new ProcessId(Kind.PROJECT, NAME),
+                new ProcessId(Kind.COURT, NAME),
+                royalty,
+                PEOPLE.get(0).address(),
+                Optional.empty(),
+                Amount.ZERO,
+                ANSWER_MILLIS,
+                ANSWER_MILLIS,
+                Optional.empty(),
+                false,
+                List.of(),
+                Optional.empty());
         return new ScriptedMarket(
                 network,
                 network.create(0, new MarketCommand.Found(PEOPLE.get(0), terms, Optional.empty()), Amount.ZERO));
@@ -73,7 +84,17 @@ record ScriptedMarket(ScriptedNetwork network, ProcessId id) {
 
     long ask(long tab, int provider, int units) {
         var ask = new MarketCommand.Ask(
-                tab, PEOPLE.get(provider).address(), 1, offer(provider).price(), units, ENVELOPE, Bytes.EMPTY, NAME, Bytes.EMPTY, Optional.empty(), false);
+                tab,
+                PEOPLE.get(provider).address(),
+                1,
+                offer(provider).price(),
+                units,
+                ENVELOPE,
+                Bytes.EMPTY,
+                NAME,
+                Bytes.EMPTY,
+                Optional.empty(),
+                false);
         return network.send(buyer(tab), id, ask).slot();
     }
 

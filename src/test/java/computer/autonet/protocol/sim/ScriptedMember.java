@@ -9,14 +9,14 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.coordinator.CoordinatorCommand;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.project.check.CheckAnswer;
-import computer.autonet.protocol.project.check.CheckJob;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.project.check.CheckAnswer;
+import computer.autonet.protocol.project.check.CheckJob;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.solver.SolverCommand;
 import computer.autonet.protocol.task.Commitments;
@@ -231,7 +231,18 @@ final class ScriptedMember {
         var scores = new TreeMap<Identity, Long>();
         evidence.solutions().keySet().forEach(solver -> scores.put(solver, Law.WHOLE));
         unreadable.forEach(scores::remove);
-        return new Vote(List.of(), List.of(), scores, List.of(), List.of(), unreadable, List.of(), Tables.empty(), votesWrongly ? FORGED_SECRET : SALT, Optional.empty(), Tables.empty())
+        return new Vote(
+                        List.of(),
+                        List.of(),
+                        scores,
+                        List.of(),
+                        List.of(),
+                        unreadable,
+                        List.of(),
+                        Tables.empty(),
+                        votesWrongly ? FORGED_SECRET : SALT,
+                        Optional.empty(),
+                        Tables.empty())
                 .with(report.apply(evidence.terms()));
     }
 

@@ -21,7 +21,6 @@ import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Outcome;
-import computer.autonet.protocol.project.check.CheckJob;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.PhaseTimes;
@@ -30,9 +29,10 @@ import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
-import computer.autonet.protocol.project.check.RoundChecks;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.project.check.CheckJob;
+import computer.autonet.protocol.project.check.RoundChecks;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Quorum;
 import computer.autonet.protocol.task.ScalingTerms;
@@ -156,7 +156,14 @@ final class ScriptedProject {
         List<BlobId> shards = IntStream.range(0, 17)
                 .mapToObj(i -> new BlobId(Hash.digest("shard " + i)))
                 .toList();
-        var data = new OwnerData(shards, new BlobId(Hash.digest("validation")), Optional.empty(), false, true, Optional.empty(), Optional.empty());
+        var data = new OwnerData(
+                shards,
+                new BlobId(Hash.digest("validation")),
+                Optional.empty(),
+                false,
+                true,
+                Optional.empty(),
+                Optional.empty());
         return ProjectTerms.withOwnerData(
                 "scaled",
                 new Recipe("mlp", 8, 8, 10, 1, 96, 32, 1_200, 8),

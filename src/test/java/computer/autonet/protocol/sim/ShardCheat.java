@@ -1,15 +1,15 @@
 package computer.autonet.protocol.sim;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
-import computer.autonet.app.demo.adversary.Behaviour;
-import computer.autonet.engine.work.training.replay.Divergence;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
-import computer.autonet.engine.work.training.replay.OpenedTrace;
 import computer.autonet.engine.work.training.OwnerDataset;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.SolverDuty;
+import computer.autonet.engine.work.training.replay.Divergence;
+import computer.autonet.engine.work.training.replay.OpenedTrace;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPoint;

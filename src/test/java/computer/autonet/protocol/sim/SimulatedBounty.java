@@ -22,7 +22,6 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.process.Outcome;
-import computer.autonet.protocol.project.bounty.BountyStatus;
 import computer.autonet.protocol.project.DeclaredModel;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectBudget;
@@ -32,6 +31,7 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.project.bounty.BountyStatus;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.scoring.FittedWeights;
 import computer.autonet.protocol.solver.SolverCommand;
@@ -318,7 +318,18 @@ final class SimulatedBounty {
         }
         models.put(round, next);
         double loss = table.meanLoss(round, next);
-        return new Vote(List.of(), List.of(), shares, List.of(), TaskState.missing(revealed, weights), List.of(), List.of(), Tables.empty(), SALT, Optional.empty(), Tables.empty())
+        return new Vote(
+                        List.of(),
+                        List.of(),
+                        shares,
+                        List.of(),
+                        TaskState.missing(revealed, weights),
+                        List.of(),
+                        List.of(),
+                        Tables.empty(),
+                        SALT,
+                        Optional.empty(),
+                        Tables.empty())
                 .with(RoundReport.of("mse", loss, loss, List.of())
                         .withBounty(new BountyFit(removed, weights, shares, redundant)));
     }

@@ -89,7 +89,18 @@ final class SimulatedMarket {
     private static MarketTerms trained(ChallengeCourt court) {
         court.start().finish();
         return new MarketTerms(
-                        court.workshop.project(), court.court, 200_000, BENEFICIARY, Optional.empty(), Amount.ZERO, 60_000, 60_000, Optional.empty(), false, List.of(), Optional.empty())
+                        court.workshop.project(),
+                        court.court,
+                        200_000,
+                        BENEFICIARY,
+                        Optional.empty(),
+                        Amount.ZERO,
+                        60_000,
+                        60_000,
+                        Optional.empty(),
+                        false,
+                        List.of(),
+                        Optional.empty())
                 .withMembers(MarketMembers.of(court.workshop.state()));
     }
 
@@ -174,7 +185,17 @@ final class SimulatedMarket {
         var envelope = HybridKey.encapsulate(offer.key(), entropy).orElseThrow();
         var secret = RequestSecret.of(envelope.secret(), tab);
         return new MarketCommand.Ask(
-                tab, address(provider), 1, offer.price(), 10, envelope.ciphertext(), Bytes.EMPTY, secret.salt().hash(), secret.seal(RequestSecret.Part.INPUT, Bytes.of(new byte[10])), Optional.empty(), false);
+                tab,
+                address(provider),
+                1,
+                offer.price(),
+                10,
+                envelope.ciphertext(),
+                Bytes.EMPTY,
+                secret.salt().hash(),
+                secret.seal(RequestSecret.Part.INPUT, Bytes.of(new byte[10])),
+                Optional.empty(),
+                false);
     }
 
     /** Sends a piece of so many units. */

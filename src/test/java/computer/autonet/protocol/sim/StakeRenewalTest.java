@@ -97,7 +97,23 @@ class StakeRenewalTest {
                 .encode();
         blobs.put(BlobId.of(model).hash(), model);
         var terms = new ProjectTerms(
-                "stripes", Recipes.toProject(new TrainingPlan(Town.MODEL, 7, 60, 64, 500_000, 6)), BlobId.of(model), 1, Amount.ofTokens(100), 2, 3, 1, List.of(key(PROPOSER).identity()), 5, PhaseTimes.each(120_000), false, 0, ProjectTerms.USUAL_SHARE, 0, Optional.empty(), Optional.empty());
+                "stripes",
+                Recipes.toProject(new TrainingPlan(Town.MODEL, 7, 60, 64, 500_000, 6)),
+                BlobId.of(model),
+                1,
+                Amount.ofTokens(100),
+                2,
+                3,
+                1,
+                List.of(key(PROPOSER).identity()),
+                5,
+                PhaseTimes.each(120_000),
+                false,
+                0,
+                ProjectTerms.USUAL_SHARE,
+                0,
+                Optional.empty(),
+                Optional.empty());
         return submit(
                         OWNER,
                         new AccountCommand.Create(

@@ -35,7 +35,8 @@ class Version4RulesTest {
                     + "071b03066d656d6f7279020005616c6c6f6300000668616e646c6500010a0c0205004180080b040042000b");
 
     private static ScalingTerms withVotingTime(long millis) {
-        return new ScalingTerms(0, 0, false, true, Optional.of(new Quorum(1_000, TRAINING_MILLIS, millis)), Optional.empty(), 0, false);
+        return new ScalingTerms(
+                0, 0, false, true, Optional.of(new Quorum(1_000, TRAINING_MILLIS, millis)), Optional.empty(), 0, false);
     }
 
     @Test

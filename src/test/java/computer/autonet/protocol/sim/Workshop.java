@@ -1,9 +1,9 @@
 package computer.autonet.protocol.sim;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.app.bench.sim.SimulatedProcess.Stored;
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -12,7 +12,6 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.Town;
@@ -49,6 +48,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -336,7 +336,23 @@ final class Workshop {
                 .encode();
         blobs.put(BlobId.of(initial).hash(), initial);
         var terms = new ProjectTerms(
-                "stripes", Recipes.toProject(new TrainingPlan(Town.MODEL, 7, 60, 64, 500_000, 6)), BlobId.of(initial), rounds, BUDGET.share(1, Math.max(10, rounds)), seatsAll ? (int) all(Role.SOLVER) : 3, seatsAll ? (int) all(Role.COORDINATOR) : 3, 3, List.of(), 10, PHASES, false, world.chance(30) ? 2 : 0, ProjectTerms.USUAL_SHARE, 0, Optional.empty(), Optional.empty());
+                "stripes",
+                Recipes.toProject(new TrainingPlan(Town.MODEL, 7, 60, 64, 500_000, 6)),
+                BlobId.of(initial),
+                rounds,
+                BUDGET.share(1, Math.max(10, rounds)),
+                seatsAll ? (int) all(Role.SOLVER) : 3,
+                seatsAll ? (int) all(Role.COORDINATOR) : 3,
+                3,
+                List.of(),
+                10,
+                PHASES,
+                false,
+                world.chance(30) ? 2 : 0,
+                ProjectTerms.USUAL_SHARE,
+                0,
+                Optional.empty(),
+                Optional.empty());
         SigningKey owner = key(0);
         ProcessId account = world.account(owner.identity());
         var create = new AccountCommand.Create(

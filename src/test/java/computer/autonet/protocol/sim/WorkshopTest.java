@@ -2,11 +2,11 @@ package computer.autonet.protocol.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.protocol.aggregator.AggregatorEvent;
 import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.law.Law;

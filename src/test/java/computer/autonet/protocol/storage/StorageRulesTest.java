@@ -137,7 +137,12 @@ class StorageRulesTest {
                 .mapToObj(i -> ShardTree.of(List.of(ShardTree.segment(first[i]), ShardTree.segment(second[i]))))
                 .toList();
         var manifest = new Manifest(
-                BlobId.of(content), layout.size(), layout, trees.stream().map(ShardTree::root).toList(), List.of(), Zones.ANY);
+                BlobId.of(content),
+                layout.size(),
+                layout,
+                trees.stream().map(ShardTree::root).toList(),
+                List.of(),
+                Zones.ANY);
         assertThat(manifest.proves(2, 1, second[2], trees.get(2).path(1))).isTrue();
         assertThat(manifest.proves(1, 1, second[2], trees.get(2).path(1))).isFalse();
         assertThat(manifest.proves(2, 0, second[2], trees.get(2).path(1))).isFalse();
@@ -300,7 +305,18 @@ class StorageRulesTest {
     @Test
     void stor11WhatNobodyHasProlongedIsKeptForOneMoreDay() {
         var claim = new Claim(
-                Ed25519Key.ofSeed(Hash.digest("ada").toArray()).identity(), Optional.empty(), BlobId.of(new byte[1]), 1, Optional.of(Policy.TWO_COPIES), 1_000, Optional.empty(), 0, Bytes.EMPTY, List.of(), Zones.ANY, false);
+                Ed25519Key.ofSeed(Hash.digest("ada").toArray()).identity(),
+                Optional.empty(),
+                BlobId.of(new byte[1]),
+                1,
+                Optional.of(Policy.TWO_COPIES),
+                1_000,
+                Optional.empty(),
+                0,
+                Bytes.EMPTY,
+                List.of(),
+                Zones.ANY,
+                false);
         assertThat(claim.endedBy(1_000)).isTrue();
         assertThat(claim.isForgottenBy(999 + Claim.GRACE_MILLIS)).isFalse();
         assertThat(claim.isForgottenBy(1_000 + Claim.GRACE_MILLIS)).isTrue();

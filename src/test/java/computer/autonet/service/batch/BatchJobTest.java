@@ -60,7 +60,17 @@ class BatchJobTest {
 
     private BatchOrder order(Optional<String> market) {
         return new BatchOrder(
-                BatchOrder.Payer.of(BUYER), Optional.of(BUDGET), Optional.empty(), Set.of(), OptionalLong.empty(), market, Optional.empty(), false, 10_000, Optional.of(folder), BatchOrder.Consent.DEFAULT);
+                BatchOrder.Payer.of(BUYER),
+                Optional.of(BUDGET),
+                Optional.empty(),
+                Set.of(),
+                OptionalLong.empty(),
+                market,
+                Optional.empty(),
+                false,
+                10_000,
+                Optional.of(folder),
+                BatchOrder.Consent.DEFAULT);
     }
 
     private List<String> runUntil(String message, Session session, MarketClient market) {

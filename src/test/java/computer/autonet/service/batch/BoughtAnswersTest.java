@@ -117,7 +117,17 @@ class BoughtAnswersTest {
 
     private JobMarkets markets(long share, Set<Hash> providers) {
         var order = new BatchOrder(
-                BatchOrder.Payer.of(BUYER), Optional.of(STAKE), Optional.empty(), providers, OptionalLong.of(share), named, Optional.empty(), false, 10_000, Optional.of(folder), BatchOrder.Consent.DEFAULT);
+                BatchOrder.Payer.of(BUYER),
+                Optional.of(STAKE),
+                Optional.empty(),
+                providers,
+                OptionalLong.of(share),
+                named,
+                Optional.empty(),
+                false,
+                10_000,
+                Optional.of(folder),
+                BatchOrder.Consent.DEFAULT);
         return new JobMarkets(session, order, work);
     }
 
@@ -160,7 +170,18 @@ class BoughtAnswersTest {
     @ValueSource(booleans = {false, true})
     void batch14AnswersOfAProjectsMarketAreKeptUnlessItIsConfidential(boolean confidential) {
         MarketTerms terms = new MarketTerms(
-                        new ProcessId(Kind.PROJECT, Hash.digest("project")), court, 0, BUYER.identity().address(), Optional.empty(), Amount.ZERO, 60_000, 60_000, Optional.empty(), false, List.of(), Optional.empty())
+                        new ProcessId(Kind.PROJECT, Hash.digest("project")),
+                        court,
+                        0,
+                        BUYER.identity().address(),
+                        Optional.empty(),
+                        Amount.ZERO,
+                        60_000,
+                        60_000,
+                        Optional.empty(),
+                        false,
+                        List.of(),
+                        Optional.empty())
                 .withBlobsIfEnacted(KnownVersions.latest());
         List<Identity> members =
                 JURORS.stream().map(SigningKey::identity).sorted().toList();

@@ -24,8 +24,8 @@ import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.testkit.SizedModels;
 import computer.autonet.testkit.VirtualNetwork;
 import java.time.Duration;
@@ -57,7 +57,17 @@ class DefaultPriceTest {
 
     private JobMarkets job(MarketFunction function, String budget, Optional<String> maxPrice) {
         var order = new BatchOrder(
-                BatchOrder.Payer.of(BUYER), Optional.of(Amount.parseTokens(budget)), maxPrice.map(Amount::parseTokens), Set.of(), OptionalLong.empty(), Optional.empty(), Optional.empty(), false, 10_000, Optional.empty(), BatchOrder.Consent.DEFAULT);
+                BatchOrder.Payer.of(BUYER),
+                Optional.of(Amount.parseTokens(budget)),
+                maxPrice.map(Amount::parseTokens),
+                Set.of(),
+                OptionalLong.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                10_000,
+                Optional.empty(),
+                BatchOrder.Consent.DEFAULT);
         return new JobMarkets(
                 session,
                 order,

@@ -309,7 +309,17 @@ class FileInferenceTest {
     @Test
     void batch02AtAProjectsMarketThePriceLimitIsOnlyACeiling() {
         var order = new BatchOrder(
-                BatchOrder.Payer.of(LocalMarket.key("buyer")), Optional.empty(), Optional.of(Amount.ofTokens(100)), Set.of(), OptionalLong.empty(), Optional.of("market"), Optional.empty(), false, 10_000, Optional.empty(), BatchOrder.Consent.DEFAULT);
+                BatchOrder.Payer.of(LocalMarket.key("buyer")),
+                Optional.empty(),
+                Optional.of(Amount.ofTokens(100)),
+                Set.of(),
+                OptionalLong.empty(),
+                Optional.of("market"),
+                Optional.empty(),
+                false,
+                10_000,
+                Optional.empty(),
+                BatchOrder.Consent.DEFAULT);
         var round = new SoldWork(
                 Optional.empty(),
                 true,

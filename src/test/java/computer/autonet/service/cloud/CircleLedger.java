@@ -108,7 +108,16 @@ final class CircleLedger {
     /** Changes of the circle wait for a second. */
     static Charter charter(int threshold) {
         return new Charter(
-                new Electorate.Named(), new Procedure.Signatures(threshold, LIFE_MILLIS), 0, 1_000, Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(100)), 86_400_000, Optional.empty(), List.of(), List.of(), Optional.empty());
+                new Electorate.Named(),
+                new Procedure.Signatures(threshold, LIFE_MILLIS),
+                0,
+                1_000,
+                Tables.with(Tables.empty(), Asset.ATN, Amount.ofTokens(100)),
+                86_400_000,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty());
     }
 
     ProcessId account(SigningKey key) {

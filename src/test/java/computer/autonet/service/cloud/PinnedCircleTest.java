@@ -1,6 +1,5 @@
 package computer.autonet.service.cloud;
 
-import computer.autonet.protocol.proposal.Remark;
 import static computer.autonet.service.cloud.CircleLedger.ALICE;
 import static computer.autonet.service.cloud.CircleLedger.BOB;
 import static computer.autonet.service.cloud.CircleLedger.CAROL;
@@ -37,6 +36,7 @@ import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.process.Turn;
 import computer.autonet.protocol.proposal.ProposalCommand;
+import computer.autonet.protocol.proposal.Remark;
 import computer.autonet.testkit.HybridKeys;
 import computer.autonet.testkit.Patience;
 import java.io.IOException;

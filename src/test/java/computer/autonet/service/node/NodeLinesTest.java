@@ -49,7 +49,19 @@ class NodeLinesTest {
 
     private static RoundSummary published(List<Identity> rejected, List<Identity> silent, List<MemberKey> wrong) {
         return new RoundSummary(
-                1, 1, ANY, Optional.empty(), Optional.empty(), Optional.of(MODEL), List.of(HONEST), rejected.isEmpty() ? List.of() : List.of(HONEST), rejected, silent, wrong, Amount.ZERO, Optional.empty());
+                1,
+                1,
+                ANY,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(MODEL),
+                List.of(HONEST),
+                rejected.isEmpty() ? List.of() : List.of(HONEST),
+                rejected,
+                silent,
+                wrong,
+                Amount.ZERO,
+                Optional.empty());
     }
 
     @Test
@@ -77,7 +89,19 @@ class NodeLinesTest {
                 .ended(
                         PROJECT,
                         new RoundSummary(
-                                1, 1, ANY, Optional.empty(), Optional.of(VoidReason.NO_TRUTH), Optional.empty(), List.of(), List.of(), List.of(), List.of(SILENT), FORGERS, Amount.ZERO, Optional.empty()));
+                                1,
+                                1,
+                                ANY,
+                                Optional.empty(),
+                                Optional.of(VoidReason.NO_TRUTH),
+                                Optional.empty(),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                List.of(SILENT),
+                                FORGERS,
+                                Amount.ZERO,
+                                Optional.empty()));
         assertThat(text.toString().strip())
                 .contains("void (NO_TRUTH): too few proposers revealed a readable held-out set")
                 .endsWith("the round is repeated (silent: %s) (forged, slashed: %s)"

@@ -84,7 +84,23 @@ class StartCostTest {
     private static ProcessId createProject(NetworkClient client) {
         var recipe = new Recipe("mlp", 8, 8, 10, 1, 100, 32, 1_000, 32);
         var terms = new ProjectTerms(
-                "Digits", recipe, new BlobId(Hash.digest("initial")), 1, Amount.ofTokens(1), 2, 3, 1, List.of(), 1, PhaseTimes.each(60_000), false, 0, ProjectTerms.USUAL_SHARE, 0, Optional.empty(), Optional.empty());
+                "Digits",
+                recipe,
+                new BlobId(Hash.digest("initial")),
+                1,
+                Amount.ofTokens(1),
+                2,
+                3,
+                1,
+                List.of(),
+                1,
+                PhaseTimes.each(60_000),
+                false,
+                0,
+                ProjectTerms.USUAL_SHARE,
+                0,
+                Optional.empty(),
+                Optional.empty());
         var create = new AccountCommand.Create(new ProjectCommand.Found(People.ALICE.identity(), terms));
         ProcessId project = await(client.submit(
                         People.ALICE,

@@ -56,7 +56,9 @@ class LabelKindsServingTest {
         String name = text ? LocalModels.tinyEncoder(folder.resolve("base")).toString() : family;
         try (var importer = new DataImporter(options, note -> {})) {
             var initial = new InitialModel(
-                    new ModelDesigner.Choice(Optional.of(name), 0, Optional.empty(), 1, List.of()), TextUse.ALONE, note -> {});
+                    new ModelDesigner.Choice(Optional.of(name), 0, Optional.empty(), 1, List.of()),
+                    TextUse.ALONE,
+                    note -> {});
             DataAnalysis analysis = initial.analyze(importer, data);
             EncodedExamples examples = importer.whole(analysis);
             SavedModel start = initial.create(analysis, examples, 40_000);

@@ -1,10 +1,10 @@
 package computer.autonet.service.serve;
 
-import computer.autonet.service.predict.PredictionTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.hub.PretrainedModel;
+import computer.autonet.service.predict.PredictionTable;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.TestData;
 import java.io.IOException;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.ml.data.text.SentenceTokenizer;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.hub.PretrainedModel;
-import computer.autonet.ml.data.text.SentenceTokenizer;
 import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.inference.MarketModelLoader;

@@ -1,10 +1,5 @@
 package computer.autonet.service.train;
 
-import computer.autonet.service.train.plan.PenguinOrders;
-import computer.autonet.service.train.plan.TrainingOrder;
-import computer.autonet.service.train.plan.TrainingOffer;
-import computer.autonet.service.train.run.ProjectLauncher;
-import computer.autonet.service.train.run.EmbeddedNetwork;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,6 +22,11 @@ import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.node.NodeConfig;
+import computer.autonet.service.train.plan.PenguinOrders;
+import computer.autonet.service.train.plan.TrainingOffer;
+import computer.autonet.service.train.plan.TrainingOrder;
+import computer.autonet.service.train.run.EmbeddedNetwork;
+import computer.autonet.service.train.run.ProjectLauncher;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.Printed;
 import java.io.IOException;

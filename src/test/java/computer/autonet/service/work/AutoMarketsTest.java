@@ -240,7 +240,18 @@ class AutoMarketsTest {
                 net.client,
                 BUYER,
                 new MarketTerms(
-                        MarketTerms.NO_PROJECT, court, royalty, BUYER.identity().address(), Optional.empty(), Amount.ofTokens(stake), 1_000 * answerSeconds, 1_000 * windowSeconds, Optional.of(net.function(Map.of())), true, List.of(), Optional.empty()));
+                        MarketTerms.NO_PROJECT,
+                        court,
+                        royalty,
+                        BUYER.identity().address(),
+                        Optional.empty(),
+                        Amount.ofTokens(stake),
+                        1_000 * answerSeconds,
+                        1_000 * windowSeconds,
+                        Optional.of(net.function(Map.of())),
+                        true,
+                        List.of(),
+                        Optional.empty()));
         fund(market, budget);
         net.run(4);
 

@@ -197,7 +197,8 @@ class JoiningTest {
                 3,
                 PhaseTimes.each(MINUTE),
                 0,
-                options.apply(new OwnerData(List.of(shard), shard, Optional.empty(), false, false, Optional.empty(), Optional.empty())));
+                options.apply(new OwnerData(
+                        List.of(shard), shard, Optional.empty(), false, false, Optional.empty(), Optional.empty())));
         ProcessId account = network.result(client.network())
                 .owned(Kind.ACCOUNT, OWNER.identity().address());
         return network.result(client.submit(

@@ -246,7 +246,10 @@ class ProjectWorkTest {
         var phases = PhaseTimes.each(60_000);
         ProcessId project = new TinyProject(1, 1, 3, phases, Optional.of(ME.identity())).found(client, OWNER);
         var proposer = ParticipantConfig.of(
-                Role.PROPOSER, "me", Stake.USUAL, Optional.of(new ParticipantConfig.Data("digits", 1, 0, 1, "iid", false, false)));
+                Role.PROPOSER,
+                "me",
+                Stake.USUAL,
+                Optional.of(new ParticipantConfig.Data("digits", 1, 0, 1, "iid", false, false)));
         // An engine without a majority in reach takes no step, so its proposer is silent.
         try (var metrics = new Metrics();
                 var cutOff = new WorkEngine(
@@ -330,7 +333,10 @@ class ProjectWorkTest {
         ProcessId project =
                 new TinyProject(1, 1, 3, PhaseTimes.each(60_000), Optional.of(ME.identity())).found(client, OWNER);
         var proposer = ParticipantConfig.of(
-                Role.PROPOSER, "me", Stake.USUAL, Optional.of(new ParticipantConfig.Data("digits", 1, 0, 1, "iid", false, false)));
+                Role.PROPOSER,
+                "me",
+                Stake.USUAL,
+                Optional.of(new ParticipantConfig.Data("digits", 1, 0, 1, "iid", false, false)));
         var broken = new AtomicBoolean(true);
         try (var own =
                 disturbed(proposer, "getNetwork", broken, CompletableFuture.failedFuture(new IOException("down")))) {

@@ -27,8 +27,8 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.service.work.SellingNetwork.Machine;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.testkit.SizedModels;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -77,7 +77,14 @@ class SellersAndBuyersTest {
 
     private TabMarket job(MarketClient market) {
         var policy = new BatchPolicy(
-                Amount.ofTokens(1), Optional.empty(), BatchPolicy.Market.FUNCTION, Optional.empty(), OptionalLong.empty(), false, 10_000, 0);
+                Amount.ofTokens(1),
+                Optional.empty(),
+                BatchPolicy.Market.FUNCTION,
+                Optional.empty(),
+                OptionalLong.empty(),
+                false,
+                10_000,
+                0);
         return new TabMarket(market, BUYER, fund(market).tab(), SoldFunction.ROUND, Set.of(), policy);
     }
 

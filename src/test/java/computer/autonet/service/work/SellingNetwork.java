@@ -210,7 +210,12 @@ final class SellingNetwork {
         NetworkInfo info = network.result(client.network());
         ProcessId constitution = info.owned(Kind.CONSTITUTION, info.id());
         var upgrade = new ConstitutionCommand.ProposeAmendment(
-                "Upgrade", "All nodes are ready.", "", new TreeMap<>(Map.of("rules-version", 6L)), Optional.empty(), Optional.empty());
+                "Upgrade",
+                "All nodes are ready.",
+                "",
+                new TreeMap<>(Map.of("rules-version", 6L)),
+                Optional.empty(),
+                Optional.empty());
         network.result(client.submit(BUYER, constitution, upgrade));
         network.result(client.submit(BUYER, constitution, new ConstitutionCommand.GiveOpinion(1, true, "Yes.")));
         enacted = Optional.of(((ConstitutionState) network.state(constitution)).laws());

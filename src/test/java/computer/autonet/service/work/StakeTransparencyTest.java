@@ -2,11 +2,11 @@ package computer.autonet.service.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;

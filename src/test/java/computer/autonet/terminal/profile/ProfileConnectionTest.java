@@ -1,7 +1,5 @@
 package computer.autonet.terminal.profile;
 
-import computer.autonet.terminal.Session;
-import computer.autonet.terminal.GatewayAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,6 +16,8 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.terminal.GatewayAddress;
+import computer.autonet.terminal.Session;
 import computer.autonet.terminal.profile.ProfilePins.ProofMode;
 import computer.autonet.testkit.VirtualNetwork;
 import computer.autonet.testkit.VirtualValidators;

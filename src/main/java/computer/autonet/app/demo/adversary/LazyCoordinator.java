@@ -1,10 +1,9 @@
 package computer.autonet.app.demo.adversary;
 
-import computer.autonet.base.Tables;
-import java.util.Optional;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
 import computer.autonet.engine.work.training.CoordinatorDuty;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.WorkEvent;
@@ -13,6 +12,7 @@ import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.Vote;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -33,7 +33,20 @@ public final class LazyCoordinator extends CoordinatorDuty {
         evidence.solutions().keySet().forEach(solver -> scores.put(solver, Law.WHOLE));
         Hash madeUp = Hash.digest("lazy " + evidence.terms().reference());
         var vote = StampingCoordinator.stamped(
-                new Vote(List.of(), List.of(), scores, List.of(), List.of(), List.of(), List.of(), Tables.empty(), madeUp, Optional.empty(), Tables.empty()), evidence, context.me());
+                new Vote(
+                        List.of(),
+                        List.of(),
+                        scores,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Tables.empty(),
+                        madeUp,
+                        Optional.empty(),
+                        Tables.empty()),
+                evidence,
+                context.me());
         return CompletableFuture.completedFuture(
                 evidence.terms().hasOwnerData() ? vote.with(RoundReport.of("accuracy", 1, 0, List.of())) : vote);
     }

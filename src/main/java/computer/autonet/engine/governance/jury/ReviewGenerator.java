@@ -1,8 +1,8 @@
 package computer.autonet.engine.governance.jury;
 
 import computer.autonet.base.Bytes;
-import computer.autonet.client.court.ModelReview;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.court.ModelReview;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.protocol.project.ProjectState;

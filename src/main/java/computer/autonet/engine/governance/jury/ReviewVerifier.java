@@ -2,9 +2,9 @@ package computer.autonet.engine.governance.jury;
 
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.client.court.ModelReview;
 import computer.autonet.client.court.ModelReviews;
-import computer.autonet.client.NetworkClient;
 import computer.autonet.engine.market.AnswerExaminer;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.market.MarketModel;

@@ -1,9 +1,9 @@
 package computer.autonet.engine.governance.jury;
 
 import computer.autonet.client.Freshness;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.client.court.JudgeNote;
 import computer.autonet.client.court.ModelReview;
-import computer.autonet.client.NetworkClient;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeTranscript;
 import computer.autonet.port.market.MarketModel;

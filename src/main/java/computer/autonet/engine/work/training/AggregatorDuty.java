@@ -1,7 +1,7 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.evaluation.Averages;
 import computer.autonet.base.Identity;
+import computer.autonet.engine.work.training.evaluation.Averages;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
 import java.util.Optional;

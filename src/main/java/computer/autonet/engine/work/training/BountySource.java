@@ -1,13 +1,13 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.timing.DatasetSize;
-import computer.autonet.engine.work.training.evaluation.BountyWork;
-import computer.autonet.engine.work.training.timing.BountyPhases;
 import computer.autonet.base.Durations;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
+import computer.autonet.engine.work.training.evaluation.BountyWork;
+import computer.autonet.engine.work.training.timing.BountyPhases;
+import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.MemoryAllowance;

@@ -1,11 +1,11 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.replay.TrainingDigest;
-import computer.autonet.engine.work.training.replay.ShardTraining;
-import computer.autonet.engine.work.training.replay.CpuConfirmation;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.engine.work.training.replay.CpuConfirmation;
+import computer.autonet.engine.work.training.replay.ShardTraining;
+import computer.autonet.engine.work.training.replay.TrainingDigest;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.project.check.CheckJob;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.evaluation.Averages;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.engine.work.training.evaluation.Averages;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.task.Commitments;

@@ -8,9 +8,9 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
 import computer.autonet.client.encryption.ProjectCiphers;
 import computer.autonet.client.encryption.Readers;
-import computer.autonet.client.RefusedException;
 import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.crypto.DerivedKeys;
@@ -90,8 +90,14 @@ public final class DatasetUpload {
                         IntStream.rangeClosed(0, shards).boxed().toList(),
                         index -> put(() ->
                                 granted.codec().encode(projectOwner, index < shards ? shard.apply(index) : validation)))
-                .thenApply(ids ->
-                        new OwnerData(ids.subList(0, shards), ids.get(shards), granted.members(), false, false, Optional.empty(), Optional.empty())));
+                .thenApply(ids -> new OwnerData(
+                        ids.subList(0, shards),
+                        ids.get(shards),
+                        granted.members(),
+                        false,
+                        false,
+                        Optional.empty(),
+                        Optional.empty())));
     }
 
     private record Access(ShardCodec codec, Optional<NamedMembers> members) {}

@@ -1,9 +1,9 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.evaluation.OwnerDataVoter;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
+import computer.autonet.engine.work.training.evaluation.OwnerDataVoter;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;

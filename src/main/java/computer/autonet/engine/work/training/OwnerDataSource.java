@@ -1,18 +1,18 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.replay.TrainingReplay;
-import computer.autonet.engine.work.training.replay.TrainingDigest;
-import computer.autonet.engine.work.training.replay.ShardTraining;
-import computer.autonet.engine.work.training.replay.PublishedRound;
-import computer.autonet.engine.work.training.evaluation.OwnerDataVoter;
-import computer.autonet.engine.work.training.replay.Divergence;
-import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.engine.challenge.Examination;
+import computer.autonet.engine.work.training.evaluation.OwnerDataVoter;
+import computer.autonet.engine.work.training.replay.Divergence;
+import computer.autonet.engine.work.training.replay.PublishedRound;
+import computer.autonet.engine.work.training.replay.ShardTraining;
+import computer.autonet.engine.work.training.replay.TrainingDigest;
+import computer.autonet.engine.work.training.replay.TrainingReplay;
+import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.aggregator.AggregationTerms;

@@ -1,15 +1,15 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.replay.TraceStore;
-import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.client.RefusedException;
 import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.client.encryption.ProjectCiphers;
-import computer.autonet.client.RefusedException;
+import computer.autonet.engine.work.training.replay.TraceStore;
+import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.Examples;

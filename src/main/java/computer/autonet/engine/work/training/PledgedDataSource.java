@@ -1,12 +1,12 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.replay.TrainingReplay;
-import computer.autonet.engine.work.training.replay.PublishedRound;
-import computer.autonet.engine.work.training.evaluation.Measurement;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.engine.challenge.Examination;
+import computer.autonet.engine.work.training.evaluation.Measurement;
+import computer.autonet.engine.work.training.replay.PublishedRound;
+import computer.autonet.engine.work.training.replay.TrainingReplay;
 import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.protocol.crypto.Salt;

@@ -1,11 +1,11 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.replay.TrainingReplay;
-import computer.autonet.engine.work.training.replay.PublishedRound;
-import computer.autonet.engine.work.training.evaluation.Measurement;
 import computer.autonet.base.Hash;
 import computer.autonet.client.RefusedException;
 import computer.autonet.engine.challenge.Examination;
+import computer.autonet.engine.work.training.evaluation.Measurement;
+import computer.autonet.engine.work.training.replay.PublishedRound;
+import computer.autonet.engine.work.training.replay.TrainingReplay;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;

@@ -1,7 +1,7 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.replay.TaskHistory;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.engine.work.training.replay.TaskHistory;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.crypto.Sealing;

@@ -1,9 +1,9 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.evaluation.Averages;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.engine.work.training.evaluation.Averages;
 import computer.autonet.port.training.WorkStore;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.role.Role;

@@ -1,12 +1,12 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.evaluation.UpdateEvaluator;
-import computer.autonet.engine.work.training.replay.TrainingDigest;
-import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.encryption.ProjectCiphers;
+import computer.autonet.engine.work.training.evaluation.UpdateEvaluator;
+import computer.autonet.engine.work.training.replay.TrainingDigest;
+import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelDefinition;

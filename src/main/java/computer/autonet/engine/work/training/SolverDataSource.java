@@ -1,15 +1,15 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.evaluation.Measurement;
-import computer.autonet.engine.work.training.timing.DatasetSize;
-import computer.autonet.engine.work.training.replay.CpuConfirmation;
-import computer.autonet.engine.work.training.evaluation.Averages;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.ProvedFacts;
 import computer.autonet.client.RefusedException;
+import computer.autonet.engine.work.training.evaluation.Averages;
+import computer.autonet.engine.work.training.evaluation.Measurement;
+import computer.autonet.engine.work.training.replay.CpuConfirmation;
+import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.TrainingPlan;

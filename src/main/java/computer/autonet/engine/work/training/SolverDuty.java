@@ -1,11 +1,11 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.replay.TrainingDigest;
-import computer.autonet.engine.work.training.replay.TraceStore;
-import computer.autonet.engine.work.training.replay.OpenedTrace;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.engine.work.training.replay.OpenedTrace;
+import computer.autonet.engine.work.training.replay.TraceStore;
+import computer.autonet.engine.work.training.replay.TrainingDigest;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
@@ -13,8 +13,8 @@ import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.learning.Parameters;
-import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.task.Commitments;
 import computer.autonet.protocol.task.DataShare;
 import computer.autonet.protocol.task.Sample;

@@ -1,8 +1,8 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.replay.LossDigest;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.engine.work.training.replay.LossDigest;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.project.policy.RoundPolicies;

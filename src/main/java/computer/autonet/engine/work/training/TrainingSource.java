@@ -1,13 +1,13 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.replay.TrainingReplay;
-import computer.autonet.engine.work.training.replay.PublishedRound;
-import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.RefusedException;
 import computer.autonet.engine.challenge.Examination;
+import computer.autonet.engine.work.training.replay.PublishedRound;
+import computer.autonet.engine.work.training.replay.TrainingReplay;
+import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.Trainer;

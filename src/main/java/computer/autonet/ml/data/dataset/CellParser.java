@@ -1,6 +1,5 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.advice.IdentifierCheck;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.column.CategoryHash;
 import computer.autonet.ml.data.column.CellInterpreter;
@@ -8,6 +7,7 @@ import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.column.ColumnProfile;
 import computer.autonet.ml.data.dataset.ParsedColumn.CellKind;
+import computer.autonet.ml.data.dataset.advice.IdentifierCheck;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.DecimalMark;

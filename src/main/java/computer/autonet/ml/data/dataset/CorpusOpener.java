@@ -1,11 +1,11 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.data.dataset.encode.ExampleLength;
-import computer.autonet.ml.data.dataset.encode.CorpusEncoder;
 import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.hub.PretrainedDecoder;
+import computer.autonet.ml.data.dataset.encode.CorpusEncoder;
+import computer.autonet.ml.data.dataset.encode.ExampleLength;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.table.CorpusFile;
+import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.ml.model.llama.DpoFamily;
 import computer.autonet.port.training.ExampleSchema;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.ExampleLength;
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.dataset.encode.ExampleLength;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.CorpusFile;
 import computer.autonet.ml.data.table.CorpusRecord;

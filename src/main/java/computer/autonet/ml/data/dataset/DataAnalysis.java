@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.TableSource;
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.data.dataset.encode.ExampleSource;
 import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
+import computer.autonet.ml.data.dataset.encode.ExampleSource;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.TableSource;
 import computer.autonet.port.training.ExampleSchema;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.RecordEncoder;
 import computer.autonet.ml.data.dataset.encode.RawExample;
+import computer.autonet.ml.data.dataset.encode.RecordEncoder;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import java.util.ArrayList;

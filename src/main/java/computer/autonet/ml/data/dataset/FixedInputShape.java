@@ -1,7 +1,7 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.text.TextTokenizer;
 import java.util.Optional;

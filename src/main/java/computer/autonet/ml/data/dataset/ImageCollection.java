@@ -1,14 +1,14 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.RawExample;
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.data.dataset.encode.ExampleSource;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.NoteTally;
 import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.dataset.encode.ExampleSource;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.RawExample;
 import computer.autonet.ml.data.image.DepthSurvey;
 import computer.autonet.ml.data.image.ImageDecoder;
 import computer.autonet.ml.data.image.ImageFolder;

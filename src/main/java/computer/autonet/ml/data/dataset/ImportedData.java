@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.split.SpooledSets;
+import computer.autonet.base.BlobId;
 import computer.autonet.ml.data.dataset.advice.ScoreCaveat;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.base.BlobId;
+import computer.autonet.ml.data.dataset.split.SpooledSets;
 import computer.autonet.port.training.EncodedExamples;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.advice.RareLabels;
-import computer.autonet.ml.data.dataset.advice.LabelAdvice;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.ReaderRevision;
@@ -12,6 +10,8 @@ import computer.autonet.ml.data.column.ColumnValues;
 import computer.autonet.ml.data.column.NumberFit;
 import computer.autonet.ml.data.column.ValueAdjustment;
 import computer.autonet.ml.data.dataset.DataSummary.ColumnUse;
+import computer.autonet.ml.data.dataset.advice.LabelAdvice;
+import computer.autonet.ml.data.dataset.advice.RareLabels;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.ClassTarget;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.NumberTarget;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TargetEncoding;

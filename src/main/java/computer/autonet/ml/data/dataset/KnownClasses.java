@@ -1,10 +1,10 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.RawExample;
-import computer.autonet.ml.data.dataset.encode.ExampleSource;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.column.CellTally;
+import computer.autonet.ml.data.dataset.encode.ExampleSource;
+import computer.autonet.ml.data.dataset.encode.RawExample;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableFile;
 import java.util.List;

@@ -1,12 +1,12 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.split.SplitOptions;
-import computer.autonet.ml.data.dataset.split.SetSizes;
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.CorpusInput;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TextInput;
+import computer.autonet.ml.data.dataset.split.SetSizes;
+import computer.autonet.ml.data.dataset.split.SplitOptions;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.hub.PretrainedBackbone;
 import computer.autonet.ml.hub.PretrainedDecoder;

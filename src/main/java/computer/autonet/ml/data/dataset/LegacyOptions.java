@@ -1,7 +1,7 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.encode.ExampleSource;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TableInput;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableRow;

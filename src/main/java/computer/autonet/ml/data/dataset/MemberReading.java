@@ -1,8 +1,8 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.TableSource;
-import computer.autonet.ml.data.dataset.encode.ExampleSource;
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.dataset.encode.ExampleSource;
+import computer.autonet.ml.data.dataset.encode.TableSource;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableFile;
 import java.util.HashSet;

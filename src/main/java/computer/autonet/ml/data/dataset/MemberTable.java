@@ -1,10 +1,5 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.RawExample;
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.data.dataset.advice.MemberLeaks;
-import computer.autonet.ml.data.dataset.advice.LabelAdvice;
-import computer.autonet.ml.data.dataset.encode.FormattedCells;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.DataException;
@@ -18,12 +13,17 @@ import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.column.RunningNumbers;
 import computer.autonet.ml.data.dataset.ParsedColumn.CellKind;
+import computer.autonet.ml.data.dataset.advice.LabelAdvice;
+import computer.autonet.ml.data.dataset.advice.MemberLeaks;
+import computer.autonet.ml.data.dataset.encode.FormattedCells;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.CategoricalColumn;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.ClassTarget;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.NumberTarget;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TableInput;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TargetEncoding;
+import computer.autonet.ml.data.dataset.encode.RawExample;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.ml.data.table.TableFile;

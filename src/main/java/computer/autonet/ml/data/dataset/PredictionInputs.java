@@ -1,14 +1,14 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.TableSource;
-import computer.autonet.ml.data.dataset.encode.RawExample;
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.data.dataset.encode.InputCheck;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.CellTally;
+import computer.autonet.ml.data.dataset.encode.InputCheck;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.RawExample;
+import computer.autonet.ml.data.dataset.encode.TableSource;
 import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.table.NumberRows;
 import computer.autonet.ml.data.table.TableRow;

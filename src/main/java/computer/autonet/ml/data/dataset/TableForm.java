@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.column.ColumnFormat;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.port.training.EncodedExamples;

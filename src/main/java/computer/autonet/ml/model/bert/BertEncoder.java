@@ -1,9 +1,9 @@
 package computer.autonet.ml.model.bert;
 
 import computer.autonet.ml.model.PackedSequences;
-import computer.autonet.ml.tensor.cpu.EncoderStack;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.cpu.EncoderStack;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntFunction;

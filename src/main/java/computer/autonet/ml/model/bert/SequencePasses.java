@@ -1,8 +1,8 @@
 package computer.autonet.ml.model.bert;
 
 import computer.autonet.ml.model.NeuralNetwork;
-import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import java.util.Arrays;
 import java.util.Comparator;

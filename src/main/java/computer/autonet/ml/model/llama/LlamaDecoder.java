@@ -1,10 +1,10 @@
 package computer.autonet.ml.model.llama;
 
 import computer.autonet.ml.model.ModelSettings;
-import computer.autonet.ml.tensor.cpu.CachedAttention;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.KeyValueCache;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.cpu.CachedAttention;
 import computer.autonet.port.training.TrainableModel;
 import java.util.ArrayList;
 import java.util.Arrays;

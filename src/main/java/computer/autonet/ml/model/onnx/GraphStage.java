@@ -1,9 +1,9 @@
 package computer.autonet.ml.model.onnx;
 
-import computer.autonet.ml.tensor.cpu.CpuOps;
-import computer.autonet.ml.tensor.cpu.CpuTensor;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.cpu.CpuOps;
+import computer.autonet.ml.tensor.cpu.CpuTensor;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;

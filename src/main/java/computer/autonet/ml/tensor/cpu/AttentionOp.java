@@ -1,9 +1,9 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.Reductions;
-import computer.autonet.ml.tensor.kernel.ParallelLoop;
-import computer.autonet.ml.tensor.MatrixView;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.MatrixView;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.Reductions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;

@@ -1,8 +1,8 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.NativeCalls;
 import static computer.autonet.ml.tensor.cpu.EncoderCalls.BLOCK_TOKENS;
 
+import computer.autonet.ml.tensor.kernel.NativeCalls;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.FloatBuffer;

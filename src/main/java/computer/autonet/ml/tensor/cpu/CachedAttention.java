@@ -1,18 +1,18 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.DecoderOps;
-import computer.autonet.ml.tensor.kernel.ParallelLoop;
-import computer.autonet.ml.tensor.kernel.PageKernel;
-import computer.autonet.ml.tensor.MatrixView;
-import computer.autonet.ml.tensor.KeyValueCache;
-import computer.autonet.ml.tensor.kernel.Kernels;
-import computer.autonet.ml.tensor.kernel.Gemm;
-import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import static computer.autonet.ml.tensor.KeyValueCache.PAGE_TOKENS;
 import static computer.autonet.ml.tensor.kernel.PageKernel.COLUMNS;
 import static computer.autonet.ml.tensor.kernel.PageKernel.ROWS;
 
+import computer.autonet.ml.tensor.DecoderOps;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.KeyValueCache;
+import computer.autonet.ml.tensor.MatrixView;
+import computer.autonet.ml.tensor.kernel.CpuFeatures;
+import computer.autonet.ml.tensor.kernel.Gemm;
+import computer.autonet.ml.tensor.kernel.Kernels;
+import computer.autonet.ml.tensor.kernel.PageKernel;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

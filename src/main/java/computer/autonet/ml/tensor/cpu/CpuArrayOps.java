@@ -1,14 +1,14 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.UnaryFunction;
-import computer.autonet.ml.tensor.StridedView;
-import computer.autonet.ml.tensor.SlidingWindow;
-import computer.autonet.ml.tensor.kernel.Reductions;
-import computer.autonet.ml.tensor.MatrixView;
-import computer.autonet.ml.tensor.kernel.Kernels;
-import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.BinaryFunction;
 import computer.autonet.ml.tensor.ArrayOps;
+import computer.autonet.ml.tensor.BinaryFunction;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.MatrixView;
+import computer.autonet.ml.tensor.SlidingWindow;
+import computer.autonet.ml.tensor.StridedView;
+import computer.autonet.ml.tensor.UnaryFunction;
+import computer.autonet.ml.tensor.kernel.Kernels;
+import computer.autonet.ml.tensor.kernel.Reductions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;

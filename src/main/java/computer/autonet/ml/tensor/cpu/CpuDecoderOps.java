@@ -1,9 +1,9 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.RotaryAngles;
-import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.DecoderOps;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.RotaryAngles;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

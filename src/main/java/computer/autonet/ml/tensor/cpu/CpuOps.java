@@ -1,15 +1,15 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.SlidingWindow;
-import computer.autonet.ml.tensor.kernel.ScalarKernels;
-import computer.autonet.ml.tensor.kernel.ParallelLoop;
-import computer.autonet.ml.tensor.Ops;
-import computer.autonet.ml.tensor.kernel.Kernels;
-import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.DecoderOps;
-import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import computer.autonet.ml.tensor.ArrayOps;
+import computer.autonet.ml.tensor.DecoderOps;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.SlidingWindow;
+import computer.autonet.ml.tensor.kernel.CpuFeatures;
+import computer.autonet.ml.tensor.kernel.Kernels;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ScalarKernels;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

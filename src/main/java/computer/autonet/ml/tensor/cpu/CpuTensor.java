@@ -1,6 +1,7 @@
 package computer.autonet.ml.tensor.cpu;
 
 import computer.autonet.ml.tensor.FloatMatrix;
+
 /** A value in a pass of {@link CpuOps}, with its gradient. */
 public final class CpuTensor {
     private final FloatMatrix matrix;

@@ -1,9 +1,9 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.ScalarKernels;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.cpu.EncoderStack.Layer;
 import computer.autonet.ml.tensor.cpu.EncoderStack.Norm;
+import computer.autonet.ml.tensor.kernel.ScalarKernels;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

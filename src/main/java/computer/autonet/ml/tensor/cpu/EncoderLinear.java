@@ -1,8 +1,8 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.ParallelLoop;
-import computer.autonet.ml.tensor.kernel.Gemm;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.kernel.Gemm;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 

@@ -1,13 +1,13 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.ParallelLoop;
-import computer.autonet.ml.tensor.kernel.Gemm;
-import computer.autonet.ml.tensor.FloatMatrix;
 import static computer.autonet.ml.tensor.cpu.EncoderCalls.BLOCK_TOKENS;
 
+import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.cpu.EncoderLinear.Target;
 import computer.autonet.ml.tensor.cpu.EncoderStack.Layer;
 import computer.autonet.ml.tensor.cpu.EncoderStack.Norm;
+import computer.autonet.ml.tensor.kernel.Gemm;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import java.util.Arrays;
 
 /**

@@ -1,8 +1,8 @@
 package computer.autonet.ml.tensor.cpu;
 
+import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.kernel.NativeKernels;
-import computer.autonet.ml.tensor.FloatMatrix;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.SlidingWindow;
-import computer.autonet.ml.tensor.kernel.Kernels;
-import computer.autonet.ml.tensor.kernel.FrozenProduct;
-import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.SlidingWindow;
+import computer.autonet.ml.tensor.kernel.FrozenProduct;
+import computer.autonet.ml.tensor.kernel.Kernels;
 import java.util.Arrays;
 
 /** A convolution without gradients. Its patches (im2col) are copied straight into the tiles of the matrix product. */

@@ -1,10 +1,10 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.RightOperand;
-import computer.autonet.ml.tensor.kernel.Reductions;
+import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.MatrixView;
 import computer.autonet.ml.tensor.kernel.Kernels;
-import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.kernel.Reductions;
+import computer.autonet.ml.tensor.kernel.RightOperand;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.Reductions;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.kernel.Reductions;
 import java.util.List;
 import java.util.Objects;
 

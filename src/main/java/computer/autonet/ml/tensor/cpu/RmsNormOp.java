@@ -1,7 +1,7 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.Reductions;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.kernel.Reductions;
 import java.util.List;
 
 /** Root mean square normalization (Zhang and Sennrich, 2019) with a frozen gain. Rows are copied as in {@link LayerNormOp}. */

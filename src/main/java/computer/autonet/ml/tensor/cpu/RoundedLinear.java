@@ -1,12 +1,12 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.ScalarKernels;
-import computer.autonet.ml.tensor.kernel.ParallelLoop;
-import computer.autonet.ml.tensor.Ops;
-import computer.autonet.ml.tensor.kernel.Gemm;
-import computer.autonet.ml.tensor.FloatMatrix;
 import static computer.autonet.ml.tensor.cpu.EncoderCalls.BLOCK_TOKENS;
 
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.kernel.Gemm;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ScalarKernels;
 import java.util.Arrays;
 
 /**

@@ -1,9 +1,9 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.ScalarKernels;
-import computer.autonet.ml.tensor.kernel.ParallelLoop;
-import computer.autonet.ml.tensor.kernel.Kernels;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.kernel.Kernels;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ScalarKernels;
 import java.util.List;
 
 /** The gated unit SwiGLU (Shazeer, 2020). The backward step recomputes the sigmoid, which is cheaper than keeping it. */

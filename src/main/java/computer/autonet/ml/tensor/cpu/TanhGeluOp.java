@@ -1,7 +1,7 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.Kernels;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.kernel.Kernels;
 import java.util.List;
 
 /** GELU in the tanh form of GPT-2, computed as {@code x sigmoid(a x + b x³)}. The backward step recomputes the sigmoid. */

@@ -1,8 +1,8 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.ParallelLoop;
-import computer.autonet.ml.tensor.kernel.Kernels;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.kernel.Kernels;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,7 +1,7 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.RowSoftmax;
 import computer.autonet.ml.tensor.kernel.Kernels;
+import computer.autonet.ml.tensor.kernel.RowSoftmax;
 import java.util.List;
 
 /** Next-token probabilities, one row for each context, which become the gradient of their logits in place (GRPO-04). */

@@ -1,9 +1,9 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.RowSoftmax;
-import computer.autonet.ml.tensor.MatrixView;
-import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.MatrixView;
+import computer.autonet.ml.tensor.kernel.RowSoftmax;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,10 +1,10 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.Reductions;
-import computer.autonet.ml.tensor.kernel.ParallelLoop;
+import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.MatrixView;
 import computer.autonet.ml.tensor.kernel.Kernels;
-import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.Reductions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

@@ -1,6 +1,7 @@
 package computer.autonet.ml.tensor.kernel;
 
 import computer.autonet.ml.tensor.FrozenBlock;
+
 /**
  * Widens parts of a {@link FrozenBlock}, exactly, into one strip of a panel: {@link Kernels#DEPTH} lines of {@link #lanes} values.
  * This class does so in plain Java.

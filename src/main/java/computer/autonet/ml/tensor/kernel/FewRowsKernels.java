@@ -1,8 +1,9 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.FrozenBlock;
 import static computer.autonet.ml.tensor.FrozenBlock.HIGH_HALF;
 import static computer.autonet.ml.tensor.FrozenBlock.PAIRS;
+
+import computer.autonet.ml.tensor.FrozenBlock;
 
 /**
  * The inner loops of {@link FewRowsProduct}, in plain Java. They add products with the words of BF16 blocks to {@code sums},

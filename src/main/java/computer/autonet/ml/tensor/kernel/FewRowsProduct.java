@@ -1,12 +1,12 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.FrozenBlock;
-import computer.autonet.ml.tensor.FloatMatrix;
 import static computer.autonet.ml.tensor.kernel.FewRowsKernels.BLOCKS;
 import static computer.autonet.ml.tensor.kernel.FewRowsKernels.COLUMNS;
 import static computer.autonet.ml.tensor.kernel.FewRowsKernels.ROWS;
 
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenBlock;
+import computer.autonet.ml.tensor.FrozenMatrix;
 import java.util.Arrays;
 
 /**

@@ -1,8 +1,9 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.MatrixView;
-import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.FrozenBlock;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.MatrixView;
+
 /**
  * A product with a {@link FrozenMatrix} as its right operand (KERNEL-01). Each panel is widened from the matrix's blocks into a buffer
  * in the L1 cache just before it is used, so neither direction needs a copy of its own.

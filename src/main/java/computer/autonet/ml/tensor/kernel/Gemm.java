@@ -1,6 +1,7 @@
 package computer.autonet.ml.tensor.kernel;
 
 import computer.autonet.ml.tensor.MatrixView;
+
 /**
  * Matrix multiplication, {@code C += A B} (KERNEL-01). Each element is one chain of fused multiply-adds in ascending
  * order of the inner index, so tiles, cache blocks and threads decide only where a chain runs.

@@ -1,10 +1,11 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.cpu.SwiGluOp;
-import computer.autonet.ml.tensor.MatrixView;
-import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.MatrixView;
 import computer.autonet.ml.tensor.cpu.ElementwiseOps;
+import computer.autonet.ml.tensor.cpu.SwiGluOp;
+
 /** Kernels in Java, which build their products from tiles and their compound functions from simple ones. */
 public interface JavaKernels extends Kernels {
     int tileRows();

@@ -1,12 +1,12 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.quantized.WeightFormat;
-import computer.autonet.ml.tensor.quantized.QuantizedMatrix;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenBlock;
+import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.MatrixView;
 import computer.autonet.ml.tensor.quantized.Int4Matrix;
-import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.FrozenBlock;
-import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.quantized.QuantizedMatrix;
+import computer.autonet.ml.tensor.quantized.WeightFormat;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -1,10 +1,11 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.quantized.WeightFormat;
-import computer.autonet.ml.tensor.quantized.RoundedInputs;
-import computer.autonet.ml.tensor.MatrixView;
-import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.MatrixView;
+import computer.autonet.ml.tensor.quantized.RoundedInputs;
+import computer.autonet.ml.tensor.quantized.WeightFormat;
+
 /** The inner loops that have a SIMD form. Every implementation gives the bits of {@link ScalarKernels}. */
 public interface Kernels {
     /** The longest inner dimension of a tile, and the row stride of its left operand. */

@@ -1,8 +1,8 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.MatrixView;
-import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.FrozenBlock;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.MatrixView;
 import java.util.Objects;
 
 /** {@code y += x weightᵀ} on the native kernels, straight from the weight's blocks. */

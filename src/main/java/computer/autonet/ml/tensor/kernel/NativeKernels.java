@@ -1,11 +1,11 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.quantized.WeightFormat;
-import computer.autonet.ml.tensor.quantized.RoundedInputs;
-import computer.autonet.ml.tensor.quantized.NativeRoundedInputs;
-import computer.autonet.ml.tensor.MatrixView;
-import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.MatrixView;
+import computer.autonet.ml.tensor.quantized.NativeRoundedInputs;
+import computer.autonet.ml.tensor.quantized.RoundedInputs;
+import computer.autonet.ml.tensor.quantized.WeightFormat;
 import java.util.Objects;
 
 /** The kernels of the native library. Loops over a pixel's channels are too short for a native call, and stay in Java. */

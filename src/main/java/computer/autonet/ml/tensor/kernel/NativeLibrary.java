@@ -44,7 +44,8 @@ public final class NativeLibrary {
             if (x86 && !CpuFeatures.hasAvx2()) {
                 throw new IOException("AVX2 or FMA is not available");
             }
-            try (InputStream library = NativeLibrary.class.getResourceAsStream("/computer/autonet/ml/tensor/native/" + platform() + "/" + FILE)) {
+            try (InputStream library = NativeLibrary.class.getResourceAsStream(
+                    "/computer/autonet/ml/tensor/native/" + platform() + "/" + FILE)) {
                 if (library == null) {
                     throw new IOException("this build has no library for " + platform());
                 }

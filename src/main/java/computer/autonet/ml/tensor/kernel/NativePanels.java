@@ -1,10 +1,10 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.MatrixView;
-import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.FrozenBlock;
 import static computer.autonet.ml.tensor.kernel.NativeCalls.PANEL_COLUMNS;
 
+import computer.autonet.ml.tensor.FrozenBlock;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.MatrixView;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 

@@ -1,7 +1,8 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.MatrixView;
 import computer.autonet.ml.tensor.FrozenBlock;
+import computer.autonet.ml.tensor.MatrixView;
+
 /** A right operand of the native kernels. It is packed part by part for each product, which is too cheap to be worth a lasting copy. */
 record NativeProduct(int depth, int columns, Packer packer) implements RightOperand.Frozen {
     /** Rows of a left operand that are copied at a time, if it is not stored as a matrix. */

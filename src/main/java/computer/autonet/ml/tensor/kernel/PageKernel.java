@@ -1,6 +1,7 @@
 package computer.autonet.ml.tensor.kernel;
 
 import computer.autonet.ml.tensor.KeyValueCache;
+
 /** The inner loop of attention on a page of a {@link KeyValueCache}, in plain Java. Its chains are those of KERNEL-01. */
 public class PageKernel {
     public static final int ROWS = 4;

@@ -1,6 +1,7 @@
 package computer.autonet.ml.tensor.kernel;
 
 import computer.autonet.ml.tensor.MatrixView;
+
 /** The matrix B in {@code C += A B} (KERNEL-01), in the form that one set of {@link Kernels} reads. */
 public interface RightOperand {
     /** The rows of {@code c} must be contiguous. */

@@ -1,6 +1,7 @@
 package computer.autonet.ml.tensor.kernel;
 
 import computer.autonet.ml.tensor.MatrixView;
+
 /** The softmax of a range of an array, in place. */
 public final class RowSoftmax {
     private RowSoftmax() {}

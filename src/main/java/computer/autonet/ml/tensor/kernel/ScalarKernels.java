@@ -1,9 +1,10 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.quantized.WeightFormat;
-import computer.autonet.ml.tensor.quantized.ScalarRoundedInputs;
-import computer.autonet.ml.tensor.quantized.RoundedInputs;
 import computer.autonet.ml.tensor.MatrixView;
+import computer.autonet.ml.tensor.quantized.RoundedInputs;
+import computer.autonet.ml.tensor.quantized.ScalarRoundedInputs;
+import computer.autonet.ml.tensor.quantized.WeightFormat;
+
 /** The kernels in plain Java: the definition of their results, and the fallback without the Vector API (KERNEL-02). */
 public final class ScalarKernels implements JavaKernels {
     public static final ScalarKernels INSTANCE = new ScalarKernels();

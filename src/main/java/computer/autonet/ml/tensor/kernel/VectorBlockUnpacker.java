@@ -1,6 +1,5 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.FrozenBlock;
 import static computer.autonet.ml.tensor.FrozenBlock.HIGH_HALF;
 import static computer.autonet.ml.tensor.FrozenBlock.PAIRS;
 import static computer.autonet.ml.tensor.FrozenBlock.ROWS;
@@ -8,6 +7,7 @@ import static computer.autonet.ml.tensor.kernel.VectorKernels.FLOAT;
 import static computer.autonet.ml.tensor.kernel.VectorKernels.INT;
 import static computer.autonet.ml.tensor.kernel.VectorKernels.LANES;
 
+import computer.autonet.ml.tensor.FrozenBlock;
 import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.IntVector;
 import jdk.incubator.vector.VectorOperators;

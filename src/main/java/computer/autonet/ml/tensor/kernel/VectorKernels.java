@@ -1,9 +1,5 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.quantized.WeightFormat;
-import computer.autonet.ml.tensor.quantized.VectorRoundedInputs;
-import computer.autonet.ml.tensor.quantized.RoundedInputs;
-import computer.autonet.ml.tensor.MatrixView;
 import static computer.autonet.ml.tensor.kernel.ScalarKernels.B1;
 import static computer.autonet.ml.tensor.kernel.ScalarKernels.B2;
 import static computer.autonet.ml.tensor.kernel.ScalarKernels.B3;
@@ -17,6 +13,10 @@ import static computer.autonet.ml.tensor.kernel.ScalarKernels.LOG2_E;
 import static computer.autonet.ml.tensor.kernel.ScalarKernels.P;
 import static computer.autonet.ml.tensor.kernel.ScalarKernels.ROUNDER;
 
+import computer.autonet.ml.tensor.MatrixView;
+import computer.autonet.ml.tensor.quantized.RoundedInputs;
+import computer.autonet.ml.tensor.quantized.VectorRoundedInputs;
+import computer.autonet.ml.tensor.quantized.WeightFormat;
 import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.IntVector;
 import jdk.incubator.vector.VectorOperators;
@@ -35,7 +35,8 @@ import jdk.incubator.vector.VectorSpecies;
 public final class VectorKernels implements JavaKernels {
     public static final VectorSpecies<Float> SPECIES = FloatVector.SPECIES_PREFERRED;
     public static final int LANES = SPECIES.length();
-    public static final Class<? extends FloatVector> FLOAT = FloatVector.zero(SPECIES).getClass();
+    public static final Class<? extends FloatVector> FLOAT =
+            FloatVector.zero(SPECIES).getClass();
     public static final Class<? extends IntVector> INT =
             IntVector.zero(IntVector.SPECIES_PREFERRED).getClass();
     private static final boolean TALL_TILES = LANES >= 16;

@@ -1,9 +1,9 @@
 package computer.autonet.ml.tensor.quantized;
 
-import computer.autonet.ml.tensor.kernel.Gemm;
-import computer.autonet.ml.tensor.FrozenMatrix;
 import static computer.autonet.ml.tensor.quantized.WeightFormat.BLOCK_ROWS;
 
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.kernel.Gemm;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;

@@ -1,11 +1,11 @@
 package computer.autonet.ml.tensor.quantized;
 
-import computer.autonet.ml.tensor.kernel.RightOperand;
-import computer.autonet.ml.tensor.kernel.NativeCalls;
-import computer.autonet.ml.tensor.MatrixView;
-import computer.autonet.ml.tensor.kernel.Gemm;
 import static computer.autonet.ml.tensor.quantized.WeightFormat.BLOCK_ROWS;
 
+import computer.autonet.ml.tensor.MatrixView;
+import computer.autonet.ml.tensor.kernel.Gemm;
+import computer.autonet.ml.tensor.kernel.NativeCalls;
+import computer.autonet.ml.tensor.kernel.RightOperand;
 import java.util.Objects;
 
 /**

@@ -1,9 +1,9 @@
 package computer.autonet.ml.tensor.quantized;
 
-import computer.autonet.ml.tensor.kernel.ScalarKernels;
-import computer.autonet.ml.tensor.kernel.Gemm;
 import static computer.autonet.ml.tensor.quantized.WeightFormat.BLOCK_ROWS;
 
+import computer.autonet.ml.tensor.kernel.Gemm;
+import computer.autonet.ml.tensor.kernel.ScalarKernels;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 

@@ -1,12 +1,13 @@
 package computer.autonet.ml.tensor.quantized;
 
-import computer.autonet.ml.tensor.kernel.RightOperand;
-import computer.autonet.ml.tensor.kernel.ParallelLoop;
-import computer.autonet.ml.tensor.MatrixView;
-import computer.autonet.ml.tensor.kernel.Kernels;
-import computer.autonet.ml.tensor.kernel.Gemm;
 import static computer.autonet.ml.tensor.quantized.RoundedInputs.MAX_ROWS;
 import static computer.autonet.ml.tensor.quantized.WeightFormat.BLOCK_ROWS;
+
+import computer.autonet.ml.tensor.MatrixView;
+import computer.autonet.ml.tensor.kernel.Gemm;
+import computer.autonet.ml.tensor.kernel.Kernels;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.RightOperand;
 
 /** The transpose of a {@link QuantizedMatrix} as a right operand (KERNEL-16, KERNEL-17). It divides a product into tasks for the threads. */
 public record QuantizedProduct(Kernels kernels, QuantizedMatrix weight) implements RightOperand {

@@ -1,6 +1,7 @@
 package computer.autonet.ml.tensor.quantized;
 
 import computer.autonet.ml.tensor.MatrixView;
+
 /** Up to {@link #MAX_ROWS} rows, rounded for products with matrices of one {@link WeightFormat}, in the form that one set of kernels reads. */
 public interface RoundedInputs {
     /** As in kernels.h. This many stay in the L2 cache. */

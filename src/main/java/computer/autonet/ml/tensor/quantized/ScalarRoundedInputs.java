@@ -1,8 +1,9 @@
 package computer.autonet.ml.tensor.quantized;
 
+import static computer.autonet.ml.tensor.quantized.WeightFormat.BLOCK_ROWS;
+
 import computer.autonet.ml.tensor.MatrixView;
 import computer.autonet.ml.tensor.kernel.Gemm;
-import static computer.autonet.ml.tensor.quantized.WeightFormat.BLOCK_ROWS;
 
 /** The definition of products with quantized weights (KERNEL-16, KERNEL-17). Levels and scales are ordered by group, and then by row. */
 public record ScalarRoundedInputs(int[] levels, float[] scales) implements RoundedInputs {

@@ -1,12 +1,12 @@
 package computer.autonet.ml.tensor.quantized;
 
-import static computer.autonet.ml.tensor.quantized.Int4Matrix.GROUP;
-import static computer.autonet.ml.tensor.quantized.Int4Matrix.HALF_BLOCK;
 import static computer.autonet.ml.tensor.kernel.ScalarKernels.ROUNDER;
 import static computer.autonet.ml.tensor.kernel.VectorKernels.FLOAT;
 import static computer.autonet.ml.tensor.kernel.VectorKernels.INT;
 import static computer.autonet.ml.tensor.kernel.VectorKernels.LANES;
 import static computer.autonet.ml.tensor.kernel.VectorKernels.SPECIES;
+import static computer.autonet.ml.tensor.quantized.Int4Matrix.GROUP;
+import static computer.autonet.ml.tensor.quantized.Int4Matrix.HALF_BLOCK;
 import static computer.autonet.ml.tensor.quantized.WeightFormat.BLOCK_ROWS;
 import static jdk.incubator.vector.VectorOperators.LSHR;
 import static jdk.incubator.vector.VectorOperators.XOR;

@@ -1,20 +1,20 @@
 package computer.autonet.ml.tensor.quantized;
 
-import computer.autonet.ml.tensor.kernel.VectorPageKernel;
-import computer.autonet.ml.tensor.kernel.PageKernel;
-import computer.autonet.ml.tensor.MatrixView;
-import computer.autonet.ml.tensor.kernel.Gemm;
-import computer.autonet.ml.tensor.FrozenBlock;
-import static computer.autonet.ml.tensor.quantized.Int8Matrix.GROUP;
 import static computer.autonet.ml.tensor.kernel.VectorKernels.FLOAT;
 import static computer.autonet.ml.tensor.kernel.VectorKernels.INT;
 import static computer.autonet.ml.tensor.kernel.VectorKernels.LANES;
 import static computer.autonet.ml.tensor.kernel.VectorKernels.SPECIES;
+import static computer.autonet.ml.tensor.quantized.Int8Matrix.GROUP;
 import static computer.autonet.ml.tensor.quantized.WeightFormat.BLOCK_ROWS;
 import static jdk.incubator.vector.VectorOperators.LSHL;
 import static jdk.incubator.vector.VectorOperators.LSHR;
 import static jdk.incubator.vector.VectorOperators.XOR;
 
+import computer.autonet.ml.tensor.FrozenBlock;
+import computer.autonet.ml.tensor.MatrixView;
+import computer.autonet.ml.tensor.kernel.Gemm;
+import computer.autonet.ml.tensor.kernel.PageKernel;
+import computer.autonet.ml.tensor.kernel.VectorPageKernel;
 import java.nio.IntBuffer;
 import java.util.Arrays;
 import jdk.incubator.vector.FloatVector;

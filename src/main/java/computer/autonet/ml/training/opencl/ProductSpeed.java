@@ -1,8 +1,8 @@
 package computer.autonet.ml.training.opencl;
 
-import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.DecoderOps;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import java.time.Duration;
 import java.util.SplittableRandom;
 

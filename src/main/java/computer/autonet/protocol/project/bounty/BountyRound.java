@@ -1,9 +1,9 @@
 package computer.autonet.protocol.project.bounty;
 
-import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.task.BountyFit;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.protocol.task.TaskResult;

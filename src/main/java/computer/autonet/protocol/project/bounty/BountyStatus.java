@@ -1,12 +1,12 @@
 package computer.autonet.protocol.project.bounty;
 
-import computer.autonet.protocol.project.Stage;
-import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.MemberKey;
-import computer.autonet.protocol.project.Member;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.Member;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.protocol.task.BountyTerms;

@@ -1,7 +1,7 @@
 package computer.autonet.protocol.project.bounty;
 
-import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.base.Identity;
+import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.BountyFit;
 import computer.autonet.protocol.task.TaskResult;

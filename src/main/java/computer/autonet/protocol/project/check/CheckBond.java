@@ -1,11 +1,11 @@
 package computer.autonet.protocol.project.check;
 
-import computer.autonet.protocol.project.SamplingBond;
-import computer.autonet.protocol.project.policy.RoundPolicies;
-import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.SamplingBond;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 
 /**

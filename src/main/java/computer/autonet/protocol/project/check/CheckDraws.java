@@ -1,18 +1,18 @@
 package computer.autonet.protocol.project.check;
 
-import computer.autonet.protocol.project.Workload;
-import computer.autonet.protocol.project.Stage;
-import computer.autonet.protocol.project.ScalingState;
-import computer.autonet.protocol.project.ProjectTransition;
-import computer.autonet.protocol.project.ProjectRules;
-import computer.autonet.protocol.project.ProjectEvent;
-import computer.autonet.protocol.project.PendingRound;
-import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.draw.Seeds;
 import computer.autonet.protocol.process.Context;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.PendingRound;
+import computer.autonet.protocol.project.ProjectEvent;
+import computer.autonet.protocol.project.ProjectRules;
+import computer.autonet.protocol.project.ProjectTransition;
+import computer.autonet.protocol.project.ScalingState;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.project.Workload;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Sample;
 import computer.autonet.protocol.task.TaskRules;

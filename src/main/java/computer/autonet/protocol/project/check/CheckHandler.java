@@ -1,11 +1,5 @@
 package computer.autonet.protocol.project.check;
 
-import computer.autonet.protocol.project.policy.RoundPolicies;
-import computer.autonet.protocol.project.ProjectTransition;
-import computer.autonet.protocol.project.ProjectEvent;
-import computer.autonet.protocol.project.ProjectCommand;
-import computer.autonet.protocol.project.PendingRound;
-import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
@@ -14,6 +8,12 @@ import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.PendingRound;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectEvent;
+import computer.autonet.protocol.project.ProjectTransition;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Commitments;
 import computer.autonet.protocol.task.Quorum;

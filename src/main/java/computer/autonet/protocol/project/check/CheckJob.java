@@ -1,11 +1,11 @@
 package computer.autonet.protocol.project.check;
 
-import computer.autonet.protocol.project.ProjectCommand;
-import computer.autonet.protocol.project.PendingRound;
-import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.PendingRound;
+import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.ReplayProof;
 import computer.autonet.protocol.task.Update;

@@ -1,9 +1,9 @@
 package computer.autonet.protocol.project.check;
 
-import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
+import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Commitments;
 import computer.autonet.protocol.task.Quorum;

@@ -1,14 +1,14 @@
 package computer.autonet.protocol.project.check;
 
-import computer.autonet.protocol.project.ProjectTransition;
-import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.PendingRound;
-import computer.autonet.protocol.project.MemberKey;
-import computer.autonet.protocol.project.Draws;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.draw.Roster;
+import computer.autonet.protocol.project.Draws;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.PendingRound;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTransition;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskRules;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package computer.autonet.protocol.project.check;
 
 import computer.autonet.protocol.project.MemberKey;
+
 /**
  * The checks that a member has declined or missed (CHECK-14).
  *

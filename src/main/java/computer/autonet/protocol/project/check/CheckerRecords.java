@@ -1,10 +1,10 @@
 package computer.autonet.protocol.project.check;
 
-import computer.autonet.protocol.project.policy.RoundPolicies;
-import computer.autonet.protocol.project.ProjectTransition;
-import computer.autonet.protocol.project.ProjectEvent;
-import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.Earning;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectEvent;
+import computer.autonet.protocol.project.ProjectTransition;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import java.util.ArrayList;
 import java.util.List;

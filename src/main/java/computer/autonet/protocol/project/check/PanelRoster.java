@@ -1,8 +1,8 @@
 package computer.autonet.protocol.project.check;
 
-import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.Member;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.role.Role;
 import java.util.List;
 

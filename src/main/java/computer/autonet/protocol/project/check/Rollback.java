@@ -1,7 +1,7 @@
 package computer.autonet.protocol.project.check;
 
-import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.project.MemberKey;
 import java.util.Optional;
 
 /**

@@ -1,11 +1,11 @@
 package computer.autonet.protocol.project.check;
 
-import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.MemberKey;
-import computer.autonet.protocol.project.Earning;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.Earning;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.task.Quorum;
 import computer.autonet.protocol.task.TaskResult;
 import java.util.List;

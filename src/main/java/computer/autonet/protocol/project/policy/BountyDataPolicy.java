@@ -1,9 +1,9 @@
 package computer.autonet.protocol.project.policy;
 
-import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.task.BountyTerms;
 import computer.autonet.protocol.task.ScalingTerms;
 import java.time.Duration;

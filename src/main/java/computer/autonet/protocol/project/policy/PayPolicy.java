@@ -1,18 +1,18 @@
 package computer.autonet.protocol.project.policy;
 
-import computer.autonet.protocol.project.ProjectTransition;
-import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.ProjectEvent;
-import computer.autonet.protocol.project.PendingRound;
-import computer.autonet.protocol.project.MemberKey;
-import computer.autonet.protocol.project.bounty.BountyRound;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.PendingRound;
+import computer.autonet.protocol.project.ProjectEvent;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.ProjectTransition;
+import computer.autonet.protocol.project.bounty.BountyRound;
 import computer.autonet.protocol.rewards.Payout;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.BountyTerms;

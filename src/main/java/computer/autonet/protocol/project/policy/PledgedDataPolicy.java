@@ -1,14 +1,14 @@
 package computer.autonet.protocol.project.policy;
 
-import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.ProjectCommand;
-import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.base.Hash;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package computer.autonet.protocol.project.policy;
 
-import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package computer.autonet.protocol.project.policy;
 
+import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.project.ProjectAccess;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.ProjectTermsValidator;
 import computer.autonet.protocol.project.Recipe;
-import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.ProjectAccess;
-import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.task.BountyVerification;
 import computer.autonet.protocol.task.DeferredVerification;
 import computer.autonet.protocol.task.HoldoutVerification;

@@ -1,20 +1,20 @@
 package computer.autonet.protocol.project.policy;
 
-import computer.autonet.protocol.project.Stage;
-import computer.autonet.protocol.project.SamplingBond;
-import computer.autonet.protocol.project.RoundChallenges;
-import computer.autonet.protocol.project.ProjectTransition;
-import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.ProjectCommand;
-import computer.autonet.protocol.project.PhaseTimes;
-import computer.autonet.protocol.project.MemberKey;
-import computer.autonet.protocol.project.Earning;
-import computer.autonet.protocol.project.AttemptFinisher;
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.AttemptFinisher;
+import computer.autonet.protocol.project.Earning;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.ProjectTransition;
+import computer.autonet.protocol.project.RoundChallenges;
+import computer.autonet.protocol.project.SamplingBond;
+import computer.autonet.protocol.project.Stage;
 import java.util.List;
 import java.util.Optional;
 

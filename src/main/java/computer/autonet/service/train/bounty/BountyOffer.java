@@ -1,11 +1,5 @@
 package computer.autonet.service.train.bounty;
 
-import computer.autonet.service.train.plan.TrainingOffer;
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.run.TrainWorkflow;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
-import computer.autonet.service.train.plan.RoundWork;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
@@ -31,6 +25,12 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.protocol.task.BountyTerms;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.plan.RoundWork;
+import computer.autonet.service.train.plan.TrainingOffer;
+import computer.autonet.service.train.run.TrainWorkflow;
 import computer.autonet.service.work.ListedColumns;
 import computer.autonet.service.work.SlicedHoldout;
 import computer.autonet.support.Interruptibly;
@@ -124,9 +124,14 @@ record BountyOffer(
     private BountyTerms bounty() {
         var listed = ListedColumns.of(Preprocessing.from(recipe.initial().preprocessing()));
         return new BountyTerms(
-                Parse.amount(settings.get(TrainOption.BOUNTY)), settings.get(TrainOption.SOLVERS), settings.find(TrainOption.JOINING_TIME)
+                Parse.amount(settings.get(TrainOption.BOUNTY)),
+                settings.get(TrainOption.SOLVERS),
+                settings.find(TrainOption.JOINING_TIME)
                         .orElse(DEFAULT_JOINING_TIME)
-                        .toMillis(), listed.label(), listed.columns(), Optional.empty());
+                        .toMillis(),
+                listed.label(),
+                listed.columns(),
+                Optional.empty());
     }
 
     /** The {@link ProjectName#key}, by which the same command finds its project. Half of its tag depends on the rows alone. */

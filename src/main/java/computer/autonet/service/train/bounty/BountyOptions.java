@@ -1,9 +1,9 @@
 package computer.autonet.service.train.bounty;
 
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
-import computer.autonet.service.train.OptionRules;
 import computer.autonet.protocol.task.BountyTerms;
+import computer.autonet.service.train.OptionRules;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Parse;
 import java.util.Map;

@@ -1,9 +1,5 @@
 package computer.autonet.service.train.bounty;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.run.TrainWorkflow;
-import computer.autonet.service.train.TrainOption;
-import computer.autonet.service.train.plan.EarlierTraining;
 import computer.autonet.base.Amount;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.engine.work.Stake;
@@ -15,6 +11,10 @@ import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.BountyFloor;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.plan.EarlierTraining;
+import computer.autonet.service.train.run.TrainWorkflow;
 import computer.autonet.terminal.BountyText;
 import computer.autonet.terminal.output.Report;
 import java.time.Duration;

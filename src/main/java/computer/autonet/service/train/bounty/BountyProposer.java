@@ -1,7 +1,5 @@
 package computer.autonet.service.train.bounty;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.run.TrainWorkflow;
 import computer.autonet.base.CodedException;
 import computer.autonet.base.Durations;
 import computer.autonet.base.ProcessId;
@@ -23,13 +21,15 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.run.TrainWorkflow;
 import computer.autonet.service.work.SlicedHoldout;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.BountyText;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.output.Report;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -1,11 +1,11 @@
 package computer.autonet.service.train.bounty;
 
-import computer.autonet.service.train.TrainingListener;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
-import computer.autonet.protocol.project.bounty.BountyStatus;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.bounty.BountyStatus;
 import computer.autonet.protocol.task.BountyFloor;
+import computer.autonet.service.train.TrainingListener;
 import computer.autonet.terminal.BountyText;
 import computer.autonet.terminal.output.Report;
 import java.util.Comparator;

@@ -1,15 +1,15 @@
 package computer.autonet.service.train.bounty;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.plan.TrainingInputs;
-import computer.autonet.service.train.run.ProjectFollower;
-import computer.autonet.service.train.record.ModelDelivery;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.selection.BountyBaseline;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.project.bounty.BountyStatus;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.plan.TrainingInputs;
+import computer.autonet.service.train.record.ModelDelivery;
+import computer.autonet.service.train.run.ProjectFollower;
 import computer.autonet.service.work.SlicedHoldout;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.terminal.BountyText;

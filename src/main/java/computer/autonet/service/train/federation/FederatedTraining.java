@@ -1,8 +1,5 @@
 package computer.autonet.service.train.federation;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
 import computer.autonet.client.Risk;
@@ -17,10 +14,13 @@ import computer.autonet.port.file.WorkingFolder;
 import computer.autonet.port.training.Metric;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingListener;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.ConsolePaths;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,8 @@
 package computer.autonet.service.train.federation;
 
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
 import computer.autonet.ml.folder.ModelFolder;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
 import computer.autonet.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;

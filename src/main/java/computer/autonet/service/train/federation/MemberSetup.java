@@ -1,19 +1,19 @@
 package computer.autonet.service.train.federation;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.engine.federation.Study;
 import computer.autonet.engine.federation.StudyHistory;
-import computer.autonet.ml.folder.ModelFolder;
-import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.federation.FederatedLearner;
 import computer.autonet.ml.federation.LedgerOptions;
+import computer.autonet.ml.folder.ModelFolder;
+import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.port.federation.StudyProtocol;
 import computer.autonet.port.federation.StudySettings;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingListener;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.profile.ProfileStore;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package computer.autonet.service.train.federation;
 
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
 import computer.autonet.ml.federation.LedgerOptions;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.PathNames;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.profile.ProfileStore;

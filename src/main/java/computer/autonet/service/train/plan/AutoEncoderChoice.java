@@ -1,14 +1,14 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.run.TrainWorkflow;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataKind;
 import computer.autonet.ml.selection.AutoModel;
 import computer.autonet.ml.selection.LocalModelName;
 import computer.autonet.port.training.EncoderFallback;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.run.TrainWorkflow;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

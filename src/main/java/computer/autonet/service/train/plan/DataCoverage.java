@@ -1,10 +1,10 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.TrainingListener;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.service.train.TrainingListener;
 import computer.autonet.support.Interruptibly;
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -1,10 +1,5 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.run.TrainWorkflow;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
-import computer.autonet.service.train.run.Refit;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
@@ -16,6 +11,11 @@ import computer.autonet.ml.model.llama.DpoFamily;
 import computer.autonet.ml.selection.ClassWeighting;
 import computer.autonet.ml.selection.ModelSelection;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.run.Refit;
+import computer.autonet.service.train.run.TrainWorkflow;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;

@@ -1,9 +1,5 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
-import computer.autonet.service.train.record.RecordedOptions;
-import computer.autonet.service.train.InputRole;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
@@ -12,6 +8,10 @@ import computer.autonet.ml.data.dataset.advice.ScoreCaveat;
 import computer.autonet.ml.data.dataset.split.SplitChoice;
 import computer.autonet.ml.folder.ModelStatement;
 import computer.autonet.port.file.BoundedInput;
+import computer.autonet.service.train.InputRole;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.record.RecordedOptions;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.support.UserError;
 import java.io.IOException;

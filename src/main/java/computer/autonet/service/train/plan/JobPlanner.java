@@ -1,9 +1,5 @@
 package computer.autonet.service.train.plan;
 
-import java.util.List;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
-import computer.autonet.service.train.OptionRules;
 import computer.autonet.engine.work.training.replay.OpenedTrace;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.ImportedData;
@@ -22,7 +18,11 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.Sampling;
 import computer.autonet.protocol.project.TaskProposers;
+import computer.autonet.service.train.OptionRules;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
 import computer.autonet.support.UserError;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -178,7 +178,8 @@ public record JobPlanner(TrainSettings settings, DefaultsSource source) {
     }
 
     /** Another batch size keeps the examples per round, and the rounds reach every shard. */
-    public TrainingJob job(SavedModel initial, ImportedData data, Scaling scaling, ModelFamily.Hyperparameters defaults) {
+    public TrainingJob job(
+            SavedModel initial, ImportedData data, Scaling scaling, ModelFamily.Hyperparameters defaults) {
         ModelManifest manifest = initial.manifest();
         int batchSize = settings.find(TrainOption.BATCH).orElse(defaults.batch());
         settings.find(TrainOption.BATCH)
@@ -225,7 +226,14 @@ public record JobPlanner(TrainSettings settings, DefaultsSource source) {
         return job.with(
                 job.initial(),
                 new TrainingPlan(
-                        plan.model(), plan.seed(), plan.steps(), plan.batch(), tuned.learningRateMicros(), plan.segmentSteps(), tuned.optimization(), List.of()));
+                        plan.model(),
+                        plan.seed(),
+                        plan.steps(),
+                        plan.batch(),
+                        tuned.learningRateMicros(),
+                        plan.segmentSteps(),
+                        tuned.optimization(),
+                        List.of()));
     }
 
     /** With {@code --epochs} a round reads whole shards, so few epochs need more shards. */

@@ -1,7 +1,5 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.search.SearchSpace;
-import computer.autonet.service.train.OptionRules;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -18,9 +16,11 @@ import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.solver.SolverState;
+import computer.autonet.service.train.OptionRules;
+import computer.autonet.service.train.search.SearchSpace;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

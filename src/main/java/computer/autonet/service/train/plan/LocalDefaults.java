@@ -1,8 +1,8 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
 import computer.autonet.port.training.ModelFamily;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
 import java.util.List;
 import java.util.OptionalInt;
 

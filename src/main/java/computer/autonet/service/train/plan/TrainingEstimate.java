@@ -1,13 +1,13 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.search.SuccessiveHalving;
 import computer.autonet.base.Amount;
 import computer.autonet.engine.work.training.TaskScreening;
 import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.port.training.ModelManifest;
-import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.project.TaskProposers;
+import computer.autonet.protocol.project.policy.RoundPolicies;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.search.SuccessiveHalving;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.output.Report;
 import java.util.Locale;

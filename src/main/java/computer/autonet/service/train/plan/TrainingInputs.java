@@ -1,9 +1,9 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.run.Refit;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.data.dataset.advice.ScoreCaveat;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.service.train.run.Refit;
 import java.util.List;
 import java.util.Optional;
 

@@ -6,13 +6,12 @@ import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.client.encryption.BlobCipher;
-import computer.autonet.engine.work.training.timing.DutyTimes;
 import computer.autonet.engine.work.training.EncryptedModels;
+import computer.autonet.engine.work.training.timing.DutyTimes;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.RulesFeature;
-import computer.autonet.protocol.project.check.CheckBond;
 import computer.autonet.protocol.project.NamedMembers;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.PhaseTimes;
@@ -20,6 +19,7 @@ import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.SamplingBond;
+import computer.autonet.protocol.project.check.CheckBond;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Quorum;
 import computer.autonet.protocol.task.Safeguards;
@@ -97,7 +97,13 @@ public record TrainingOffer(
     OwnerData placeholder(TrainingJob job) {
         BlobId id = job.initial().id();
         return new OwnerData(
-                Collections.nCopies(job.data().shards().size(), id), id, members.isEmpty() ? Optional.empty() : Optional.of(new NamedMembers(members, id, confidential)), false, false, Optional.empty(), Optional.empty());
+                Collections.nCopies(job.data().shards().size(), id),
+                id,
+                members.isEmpty() ? Optional.empty() : Optional.of(new NamedMembers(members, id, confidential)),
+                false,
+                false,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /**

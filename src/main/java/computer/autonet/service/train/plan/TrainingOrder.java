@@ -1,6 +1,5 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.search.SuccessiveHalving;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
@@ -8,6 +7,7 @@ import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.service.train.search.SuccessiveHalving;
 import computer.autonet.support.ProgressMeter;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,5 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.search.SuccessiveHalving;
-import computer.autonet.service.train.search.SearchSpace;
 import computer.autonet.base.Amount;
 import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.codec.RefusalWording;
@@ -17,6 +14,9 @@ import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.TaskProposers;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.search.SearchSpace;
+import computer.autonet.service.train.search.SuccessiveHalving;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.output.Report;
 import java.util.Arrays;

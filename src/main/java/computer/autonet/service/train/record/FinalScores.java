@@ -1,11 +1,8 @@
 package computer.autonet.service.train.record;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.EvaluationJson;
-import computer.autonet.service.train.run.EncoderMonitor;
-import computer.autonet.ml.folder.RecordVersion;
 import computer.autonet.ml.evaluation.ConfidenceInterval;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
+import computer.autonet.ml.folder.RecordVersion;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.report.ModelEvaluation;
 import computer.autonet.port.training.EncodedExamples;
@@ -13,6 +10,9 @@ import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.task.RoundReport;
+import computer.autonet.service.train.EvaluationJson;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.run.EncoderMonitor;
 import computer.autonet.terminal.output.Report;
 import java.util.List;
 import java.util.Optional;

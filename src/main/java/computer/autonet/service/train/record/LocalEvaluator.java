@@ -1,12 +1,11 @@
 package computer.autonet.service.train.record;
 
-import computer.autonet.service.train.plan.TrainingInputs;
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.advice.ScoreCaveat;
-import computer.autonet.ml.folder.RecordVersion;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.evaluation.PermutationImportance;
 import computer.autonet.ml.evaluation.PermutationImportance.ColumnEffect;
+import computer.autonet.ml.folder.RecordVersion;
 import computer.autonet.ml.model.ClassWeights;
 import computer.autonet.ml.report.ModelEvaluation;
 import computer.autonet.port.training.EncodedExamples;
@@ -15,6 +14,7 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.service.train.plan.TrainingInputs;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.support.ProgressMeter;
 import java.util.ArrayList;

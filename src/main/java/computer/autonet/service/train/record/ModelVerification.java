@@ -1,14 +1,14 @@
 package computer.autonet.service.train.record;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
-import computer.autonet.service.train.OptionRules;
-import computer.autonet.service.train.InputRole;
 import computer.autonet.ml.folder.ModelMismatch;
 import computer.autonet.ml.folder.Provenance;
 import computer.autonet.ml.folder.RecordedFolder;
 import computer.autonet.protocol.task.RoundReport;
+import computer.autonet.service.train.InputRole;
+import computer.autonet.service.train.OptionRules;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingListener;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package computer.autonet.service.train.record;
 
-import computer.autonet.service.train.InputRole;
-import computer.autonet.service.train.bounty.BountyShares;
-import computer.autonet.service.train.run.BoughtFeatures;
 import computer.autonet.ml.folder.ModelCard;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.folder.RecordVersion;
 import computer.autonet.ml.report.HtmlReport;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.task.RoundReport;
+import computer.autonet.service.train.InputRole;
+import computer.autonet.service.train.bounty.BountyShares;
+import computer.autonet.service.train.run.BoughtFeatures;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package computer.autonet.service.train.record;
 
-import computer.autonet.service.train.run.ProjectFollower;
-import computer.autonet.service.train.run.BoughtFeatures;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import computer.autonet.ml.folder.ModelCard;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.train.run.BoughtFeatures;
+import computer.autonet.service.train.run.ProjectFollower;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,5 @@
 package computer.autonet.service.train.record;
 
-import computer.autonet.service.train.plan.TrainingInputs;
-import computer.autonet.service.train.run.TrainWorkflow;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
-import computer.autonet.service.train.plan.JobPlanner;
-import computer.autonet.service.train.InputRole;
-import computer.autonet.service.train.BaseModelName;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -19,6 +12,13 @@ import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.service.train.BaseModelName;
+import computer.autonet.service.train.InputRole;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.plan.JobPlanner;
+import computer.autonet.service.train.plan.TrainingInputs;
+import computer.autonet.service.train.run.TrainWorkflow;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

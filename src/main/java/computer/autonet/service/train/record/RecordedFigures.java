@@ -1,12 +1,12 @@
 package computer.autonet.service.train.record;
 
-import computer.autonet.service.train.EvaluationJson;
-import computer.autonet.service.train.run.EncoderMonitor;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.ml.folder.ModelMismatch;
 import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.folder.ModelMismatch;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.service.train.EvaluationJson;
+import computer.autonet.service.train.run.EncoderMonitor;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.output.Report;
 import java.io.UncheckedIOException;

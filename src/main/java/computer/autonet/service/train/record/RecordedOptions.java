@@ -1,8 +1,5 @@
 package computer.autonet.service.train.record;
 
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
-import computer.autonet.service.train.BaseModelName;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.column.DateOrder;
 import computer.autonet.ml.data.dataset.LearningTask;
@@ -11,6 +8,9 @@ import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.ml.data.tasks.EnvironmentFile;
 import computer.autonet.ml.selection.ClassWeighting;
 import computer.autonet.ml.weights.Safetensors;
+import computer.autonet.service.train.BaseModelName;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

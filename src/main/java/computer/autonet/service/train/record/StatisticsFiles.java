@@ -1,10 +1,10 @@
 package computer.autonet.service.train.record;
 
-import computer.autonet.service.train.run.Refit;
 import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
+import computer.autonet.service.train.run.Refit;
 import computer.autonet.support.Interruptibly;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package computer.autonet.service.train.record;
 
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
-import computer.autonet.service.train.OptionRules;
-import computer.autonet.service.train.InputRole;
-import computer.autonet.service.train.BaseModelName;
 import computer.autonet.ml.folder.ModelStatement;
+import computer.autonet.service.train.BaseModelName;
+import computer.autonet.service.train.InputRole;
+import computer.autonet.service.train.OptionRules;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
 import computer.autonet.support.UserError;
 import java.nio.file.Path;
 import java.util.List;

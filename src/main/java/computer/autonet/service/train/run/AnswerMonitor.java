@@ -1,9 +1,8 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
+import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.ml.data.tasks.TaskSplit;
 import computer.autonet.ml.model.llama.grpo.Curriculum;
 import computer.autonet.ml.model.llama.grpo.GrpoSettings;
@@ -16,6 +15,7 @@ import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.service.train.TrainingListener;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;

@@ -1,8 +1,5 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.plan.TrainingOrder;
-import computer.autonet.service.train.plan.TrainingOffer;
-import computer.autonet.service.train.TrainingListener;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
@@ -28,6 +25,9 @@ import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.service.local.EmbeddedHost;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.plan.TrainingOffer;
+import computer.autonet.service.train.plan.TrainingOrder;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Session;

@@ -1,10 +1,9 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.TrainingListener;
 import computer.autonet.base.BlobId;
-import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
+import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.ml.evaluation.LinearProbe;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Metric;
@@ -12,9 +11,10 @@ import computer.autonet.port.training.TrainableModel;
 import computer.autonet.protocol.learning.EmbeddingStatistics;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.service.train.TrainingListener;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.output.Report;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
-import computer.autonet.service.train.OptionRules;
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.service.batch.BatchOrder;
+import computer.autonet.service.train.OptionRules;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Parse;
 import java.nio.file.Path;
@@ -93,8 +93,18 @@ public record FeatureOptions(TrainSettings settings) {
 
     public BatchOrder order(SigningKey buyer) {
         return new BatchOrder(
-                BatchOrder.Payer.of(buyer), Optional.of(settings.budget()), maxPrice(), Set.of(), settings.find(TrainOption.CHECK).stream()
+                BatchOrder.Payer.of(buyer),
+                Optional.of(settings.budget()),
+                maxPrice(),
+                Set.of(),
+                settings.find(TrainOption.CHECK).stream()
                         .mapToLong(share -> Math.round(share * Law.WHOLE))
-                        .findFirst(), Optional.empty(), settings.find(TrainOption.COURT), false, settings.find(TrainOption.PIECE_TIME).map(Duration::toMillis).orElse(BatchOrder.DEFAULT_PIECE_MILLIS), Optional.of(folder()), BatchOrder.Consent.DEFAULT);
+                        .findFirst(),
+                Optional.empty(),
+                settings.find(TrainOption.COURT),
+                false,
+                settings.find(TrainOption.PIECE_TIME).map(Duration::toMillis).orElse(BatchOrder.DEFAULT_PIECE_MILLIS),
+                Optional.of(folder()),
+                BatchOrder.Consent.DEFAULT);
     }
 }

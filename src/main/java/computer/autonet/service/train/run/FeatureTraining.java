@@ -1,8 +1,5 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.plan.TrainingOrder;
-import computer.autonet.service.train.TrainOption;
-import computer.autonet.service.train.plan.JobPlanner;
 import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -33,9 +30,12 @@ import computer.autonet.service.batch.BatchOrder;
 import computer.autonet.service.batch.BatchPurchase;
 import computer.autonet.service.batch.EarlierPurchases;
 import computer.autonet.service.batch.SoldWork;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.plan.JobPlanner;
+import computer.autonet.service.train.plan.TrainingOrder;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -50,7 +50,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Buys the features of each distinct row, and then runs the usual local training on them (FUNC-06). */
-public record FeatureTraining(TrainWorkflow workflow, DispatchingTrainer trainer, FeatureOptions options, BatchOrder order) {
+public record FeatureTraining(
+        TrainWorkflow workflow, DispatchingTrainer trainer, FeatureOptions options, BatchOrder order) {
     private static final int FIRST_ROWS = 4;
 
     /** With this many pieces, the share of rows in the sample stays near the share of pieces. */

@@ -1,13 +1,13 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.record.RecordedData;
-import computer.autonet.service.train.record.RecordJson;
 import computer.autonet.base.ProcessId;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.port.file.WorkingFolder;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.record.RecordJson;
+import computer.autonet.service.train.record.RecordedData;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.support.UserError;
 import java.io.IOException;

@@ -1,21 +1,15 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.plan.TrainingQuote;
-import computer.autonet.service.train.plan.TrainingOrder;
-import computer.autonet.service.train.plan.TrainingOffer;
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.LowBalanceException;
-import computer.autonet.service.train.plan.KnownWorkers;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Durations;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.client.Freshness;
-import computer.autonet.client.encryption.ProjectCiphers;
 import computer.autonet.client.Risk;
+import computer.autonet.client.encryption.BlobCipher;
+import computer.autonet.client.encryption.ProjectCiphers;
 import computer.autonet.engine.work.training.DatasetUpload;
 import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.training.EncodedExamples;
@@ -33,14 +27,20 @@ import computer.autonet.protocol.project.ProjectAccess;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.project.policy.RoundPolicies;
+import computer.autonet.service.train.LowBalanceException;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.plan.KnownWorkers;
+import computer.autonet.service.train.plan.TrainingOffer;
+import computer.autonet.service.train.plan.TrainingOrder;
+import computer.autonet.service.train.plan.TrainingQuote;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.ReportNotice;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +70,8 @@ public record ProjectLauncher(Session session, SigningKey owner, TrainingListene
     }
 
     /** Returns the project of each job. Projects that exist keep their titles. */
-    public List<ProcessId> launch(TrainingOrder order, TrainingOffer offer, Optional<String> title, boolean waitsForWorkers) {
+    public List<ProcessId> launch(
+            TrainingOrder order, TrainingOffer offer, Optional<String> title, boolean waitsForWorkers) {
         List<String> names = order.names(offer);
         List<ProcessId> projects =
                 new ArrayList<>(find(order, names, project -> continues(project, ProjectLauncher::isAbandoned)));

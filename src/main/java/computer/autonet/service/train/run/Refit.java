@@ -1,9 +1,5 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.record.RecordedRound;
-import computer.autonet.service.train.record.RecordedRecipe;
-import computer.autonet.service.train.plan.BoostingSchedule;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.engine.work.training.Recipes;
@@ -18,6 +14,10 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.OuterMomentum;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.learning.UpdateFormat;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.plan.BoostingSchedule;
+import computer.autonet.service.train.record.RecordedRecipe;
+import computer.autonet.service.train.record.RecordedRound;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.support.UserError;

@@ -1,6 +1,5 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.TrainingListener;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
@@ -9,6 +8,7 @@ import computer.autonet.client.UnreachableException;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.trial.ReportedProject;
 import computer.autonet.protocol.trial.TrialState;
+import computer.autonet.service.train.TrainingListener;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.ReportNotice;
 import computer.autonet.terminal.Session;

@@ -1,37 +1,18 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.TrainingResult;
-import computer.autonet.service.train.record.TrainingRecord;
-import computer.autonet.service.train.plan.TrainingOrder;
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.plan.TrainingJob;
-import computer.autonet.service.train.plan.TrainingInputs;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
-import computer.autonet.service.train.search.SearchTrial;
-import computer.autonet.service.train.search.SearchSpace;
-import computer.autonet.service.train.search.SearchResult;
-import computer.autonet.service.train.record.RecordedData;
-import computer.autonet.service.train.record.RecordJson;
-import computer.autonet.service.train.search.ModelSearch;
-import computer.autonet.service.train.record.ModelDelivery;
-import computer.autonet.service.train.plan.JobPlanner;
-import computer.autonet.service.train.plan.EnvironmentPreparation;
-import computer.autonet.service.train.plan.DataPreparation;
-import computer.autonet.service.train.plan.DataCoverage;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.client.Freshness;
+import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.client.encryption.ProjectCiphers;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.data.dataset.LearningTask;
+import computer.autonet.ml.evaluation.LinearProbe;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.folder.Provenance;
-import computer.autonet.ml.evaluation.LinearProbe;
 import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.ml.selection.AutoModel;
 import computer.autonet.ml.selection.FamilyOption;
@@ -49,12 +30,31 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.policy.RoundPolicies;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.TrainingResult;
+import computer.autonet.service.train.plan.DataCoverage;
+import computer.autonet.service.train.plan.DataPreparation;
+import computer.autonet.service.train.plan.EnvironmentPreparation;
+import computer.autonet.service.train.plan.JobPlanner;
+import computer.autonet.service.train.plan.TrainingInputs;
+import computer.autonet.service.train.plan.TrainingJob;
+import computer.autonet.service.train.plan.TrainingOrder;
+import computer.autonet.service.train.record.ModelDelivery;
+import computer.autonet.service.train.record.RecordJson;
+import computer.autonet.service.train.record.RecordedData;
+import computer.autonet.service.train.record.TrainingRecord;
+import computer.autonet.service.train.search.ModelSearch;
+import computer.autonet.service.train.search.SearchResult;
+import computer.autonet.service.train.search.SearchSpace;
+import computer.autonet.service.train.search.SearchTrial;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.ReportNotice;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -201,7 +201,8 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
     }
 
     /** The earlier revisions that have runs, and may prepare this command differently for a network. All encode generated tasks alike, and those before the sixth images too. */
-    public List<ReaderRevision> differingRevisions(Path path, TrainSettings settings, Predicate<ReaderRevision> hasRuns) {
+    public List<ReaderRevision> differingRevisions(
+            Path path, TrainSettings settings, Predicate<ReaderRevision> hasRuns) {
         boolean changedAfterThird = settings.has(TrainOption.TEXT)
                 || (settings.has(TrainOption.WEIGHT)
                         && (settings.has(TrainOption.CLASS_WEIGHT) || settings.has(TrainOption.FROM)));

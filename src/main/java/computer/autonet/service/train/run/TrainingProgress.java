@@ -1,6 +1,5 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.TrainingListener;
 import computer.autonet.base.Identity;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.engine.work.training.WorkListener;
@@ -9,9 +8,10 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.train.TrainingListener;
 import computer.autonet.support.Activity;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.ProjectStatus;

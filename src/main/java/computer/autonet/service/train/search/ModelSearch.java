@@ -1,18 +1,18 @@
 package computer.autonet.service.train.search;
 
-import computer.autonet.service.train.run.TrainingProgress;
-import computer.autonet.service.train.plan.TrainingOrder;
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.run.TimeLeft;
-import computer.autonet.service.train.run.ReportWatch;
-import computer.autonet.service.train.run.ProjectLauncher;
-import computer.autonet.service.train.run.ProjectFollower;
-import computer.autonet.service.train.run.OwnerPayments;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.UnreachableException;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.plan.TrainingOrder;
+import computer.autonet.service.train.run.OwnerPayments;
+import computer.autonet.service.train.run.ProjectFollower;
+import computer.autonet.service.train.run.ProjectLauncher;
+import computer.autonet.service.train.run.ReportWatch;
+import computer.autonet.service.train.run.TimeLeft;
+import computer.autonet.service.train.run.TrainingProgress;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.Session;
+import computer.autonet.terminal.output.Report;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,7 +44,8 @@ public final class ModelSearch {
 
     private int timedRounds;
 
-    public ModelSearch(ProjectLauncher launcher, TrainingOrder order, List<ProcessId> projects, TrainingProgress progress) {
+    public ModelSearch(
+            ProjectLauncher launcher, TrainingOrder order, List<ProcessId> projects, TrainingProgress progress) {
         this.session = launcher.session();
         this.listener = launcher.listener();
         this.progress = progress;

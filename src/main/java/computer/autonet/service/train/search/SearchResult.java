@@ -1,11 +1,11 @@
 package computer.autonet.service.train.search;
 
-import computer.autonet.service.train.TrainingListener;
 import computer.autonet.base.Amount;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.task.RoundReport;
+import computer.autonet.service.train.TrainingListener;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.output.Report;
 import java.math.BigDecimal;

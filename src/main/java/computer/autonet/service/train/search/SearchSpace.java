@@ -1,14 +1,14 @@
 package computer.autonet.service.train.search;
 
-import computer.autonet.service.train.plan.TrainingOrder;
-import computer.autonet.service.train.plan.TrainingJob;
-import computer.autonet.service.train.TrainOption;
-import computer.autonet.service.train.plan.JobPlanner;
-import computer.autonet.service.train.plan.BoostingSchedule;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.project.Recipe;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.plan.BoostingSchedule;
+import computer.autonet.service.train.plan.JobPlanner;
+import computer.autonet.service.train.plan.TrainingJob;
+import computer.autonet.service.train.plan.TrainingOrder;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.output.Report;
 import java.math.BigDecimal;

@@ -1,7 +1,5 @@
 package computer.autonet.service.train.search;
 
-import computer.autonet.service.train.plan.TrainingJob;
-import computer.autonet.service.train.run.ProjectHistory;
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Freshness;
@@ -16,6 +14,8 @@ import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.task.RoundReport;
+import computer.autonet.service.train.plan.TrainingJob;
+import computer.autonet.service.train.run.ProjectHistory;
 import computer.autonet.terminal.Session;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package computer.autonet.engine.governance.checkpoint;
 
-import computer.autonet.engine.sync.ProofSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.audit.CertifiedLogs;
@@ -11,6 +10,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.codec.BatchCodec;
+import computer.autonet.engine.sync.ProofSource;
 import computer.autonet.engine.sync.StateServer;
 import computer.autonet.port.journal.SnapshotStore;
 import computer.autonet.protocol.account.AccountCommand;

@@ -1,6 +1,5 @@
 package computer.autonet.engine.governance.checkpoint;
 
-import computer.autonet.engine.sync.ProofSource;
 import static computer.autonet.engine.governance.checkpoint.CheckpointedNetwork.GUEST;
 import static computer.autonet.engine.governance.checkpoint.CheckpointedNetwork.PAYER;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +18,7 @@ import computer.autonet.client.UnreachableException;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.engine.sync.ProofSource;
 import computer.autonet.engine.sync.StateServer;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;

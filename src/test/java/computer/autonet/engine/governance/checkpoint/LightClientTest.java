@@ -81,7 +81,12 @@ class LightClientTest {
 
     private CommitteeState state(Optional<SignedCertificate> last) {
         return new CommitteeState(
-                members, new Beacon(0, ANY), Tables.empty(), Optional.empty(), new Certification(last, Optional.empty(), List.of(), 0, 0), Optional.empty());
+                members,
+                new Beacon(0, ANY),
+                Tables.empty(),
+                Optional.empty(),
+                new Certification(last, Optional.empty(), List.of(), 0, 0),
+                Optional.empty());
     }
 
     /** Shows an entry with the members as they are now, and returns the head that it makes. */

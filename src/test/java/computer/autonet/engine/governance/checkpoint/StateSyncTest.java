@@ -1,6 +1,5 @@
 package computer.autonet.engine.governance.checkpoint;
 
-import computer.autonet.engine.sync.ProofSource;
 import static computer.autonet.engine.governance.checkpoint.CheckpointedNetwork.LONG_HISTORY;
 import static computer.autonet.engine.governance.checkpoint.CheckpointedNetwork.PAYER;
 import static computer.autonet.engine.governance.checkpoint.CheckpointedNetwork.VALIDATORS;
@@ -22,6 +21,7 @@ import computer.autonet.codec.Ids;
 import computer.autonet.codec.LogsSnapshot;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.StateCodec;
+import computer.autonet.engine.sync.ProofSource;
 import computer.autonet.engine.sync.SnapshotKeys;
 import computer.autonet.engine.sync.SnapshotRecord;
 import computer.autonet.engine.sync.StateServer;

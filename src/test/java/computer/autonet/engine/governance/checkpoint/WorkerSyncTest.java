@@ -1,6 +1,5 @@
 package computer.autonet.engine.governance.checkpoint;
 
-import computer.autonet.engine.sync.ProofSource;
 import static computer.autonet.engine.governance.checkpoint.CheckpointedNetwork.GUEST;
 import static computer.autonet.engine.governance.checkpoint.CheckpointedNetwork.PAYER;
 import static computer.autonet.engine.governance.checkpoint.CheckpointedNetwork.VALIDATORS;
@@ -16,6 +15,7 @@ import computer.autonet.codec.Ids;
 import computer.autonet.codec.StateCodec;
 import computer.autonet.codec.ValidatorsProof;
 import computer.autonet.engine.sync.CommitteeStart;
+import computer.autonet.engine.sync.ProofSource;
 import computer.autonet.engine.sync.StateServer;
 import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.WorkEngine;
@@ -209,7 +209,8 @@ class WorkerSyncTest {
                 return process.equals(unchanged.id()) ? Optional.of(unchanged) : super.state(process);
             }
         };
-        hiding.serveStates(new StateServer(servesProofs ? List.of(network.disk) : List.of(), new ProofSource())::answer);
+        hiding.serveStates(
+                new StateServer(servesProofs ? List.of(network.disk) : List.of(), new ProofSource())::answer);
 
         var worker = network.new Worker(hiding, old);
 

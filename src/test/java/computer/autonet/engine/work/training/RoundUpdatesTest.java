@@ -1,6 +1,5 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.engine.work.training.evaluation.AverageSelector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.engine.work.Town;
+import computer.autonet.engine.work.training.evaluation.AverageSelector;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.crypto.Salt;
@@ -58,8 +58,32 @@ class RoundUpdatesTest {
                     .toList();
             var scaling = new ScalingTerms(new Optimization(0, 0, true), true, Optional.empty());
             var terms = new TaskTerms(
-                    town.project, 1, 1, id.hash(), Tables.empty(), 0, TrainingPlan.standard(Town.MODEL, 1).toRecipe(), id, Optional.empty(), solvers, Tables.empty(), 0, Law.WHOLE, 3, PhaseTimes.each(1), Law.FIRST, Optional.of(new DataAssignment(
-                            id.hash(), id, Optional.empty(), Optional.of(scaling), Optional.empty(), Optional.empty(), Optional.empty(), 0)), Optional.empty());
+                    town.project,
+                    1,
+                    1,
+                    id.hash(),
+                    Tables.empty(),
+                    0,
+                    TrainingPlan.standard(Town.MODEL, 1).toRecipe(),
+                    id,
+                    Optional.empty(),
+                    solvers,
+                    Tables.empty(),
+                    0,
+                    Law.WHOLE,
+                    3,
+                    PhaseTimes.each(1),
+                    Law.FIRST,
+                    Optional.of(new DataAssignment(
+                            id.hash(),
+                            id,
+                            Optional.empty(),
+                            Optional.of(scaling),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            0)),
+                    Optional.empty());
             return new LargeRound(
                     town,
                     new RoundUpdates(

@@ -2,10 +2,10 @@ package computer.autonet.engine.work.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.training.Examples;

@@ -1,11 +1,11 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.TableSource;
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.cli.train.ReadingFlags;
 import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TableInput;
+import computer.autonet.ml.data.dataset.encode.TableSource;
 import computer.autonet.port.training.EncodedExamples;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.split.SplitOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.ml.data.dataset.split.SplitOptions;
 import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.testkit.TinyLlama;

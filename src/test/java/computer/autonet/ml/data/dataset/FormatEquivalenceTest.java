@@ -1,6 +1,5 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.split.TableImportTest;
 import static computer.autonet.ml.data.dataset.SampleFiles.csv;
 import static computer.autonet.ml.data.dataset.SampleFiles.jsonLines;
 import static computer.autonet.ml.data.dataset.SampleFiles.parquet;
@@ -8,6 +7,7 @@ import static computer.autonet.ml.data.dataset.SampleFiles.utf8;
 import static computer.autonet.ml.data.dataset.SampleFiles.xlsx;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.ml.data.dataset.split.TableImportTest;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -1,10 +1,10 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.split.SplitOptions;
-import computer.autonet.ml.data.dataset.split.SplitLayout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.ml.data.dataset.split.SplitLayout;
+import computer.autonet.ml.data.dataset.split.SplitOptions;
 import computer.autonet.port.training.EncodedExamples;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.split.TableImportTest;
 import static computer.autonet.ml.data.dataset.SampleFiles.FIXTURES;
 import static computer.autonet.ml.data.dataset.SampleFiles.compress;
 import static computer.autonet.ml.data.dataset.SampleFiles.tar;
@@ -8,6 +7,7 @@ import static computer.autonet.ml.data.dataset.SampleFiles.utf8;
 import static computer.autonet.ml.data.dataset.SampleFiles.zip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.ml.data.dataset.split.TableImportTest;
 import computer.autonet.ml.data.image.DepthSurvey;
 import computer.autonet.ml.data.image.ImageDecoder;
 import computer.autonet.ml.data.image.PixelGrid;

@@ -1,11 +1,11 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import static computer.autonet.ml.data.dataset.ColumnFixture.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.port.training.Distribution;
 import computer.autonet.port.training.ExampleSchema;
 import java.io.IOException;

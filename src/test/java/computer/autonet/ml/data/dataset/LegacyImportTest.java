@@ -1,10 +1,10 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.split.SplitOptions;
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.data.dataset.split.SplitOptions;
 import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import static computer.autonet.ml.data.dataset.ColumnFixture.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TableInput;
 import computer.autonet.ml.folder.ModelFolder;
@@ -63,7 +63,8 @@ class NewDataTest {
     void aModelWithoutConventionsKeepsItsReadingAndItsBytes() throws IOException {
         ColumnFixture flats = german();
         flats.model = new Preprocessing(
-                new TableInput(List.of(new NumericColumn("rent", 1, 2, false, null, null)), List.of()), flats.model.target());
+                new TableInput(List.of(new NumericColumn("rent", 1, 2, false, null, null)), List.of()),
+                flats.model.target());
         assertThat(flats.model.toJson())
                 .hasToString(
                         ("{'input':{'type':'table','numeric':[{'column':'rent','mean':1.0,'scale':2.0,'missingFlag':false}],"

@@ -1,12 +1,12 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.FileOptions;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.ClassTarget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RowByRowReadingTest {
     private static final ReadOptions OPTIONS = ReadOptions.DEFAULTS.withFileOptions(FileOptions.DEFAULTS.asRowByRow());
     private static final ClassTarget TARGET = new ClassTarget("y", List.of("0", "1"));
-    private static final Preprocessing.TableInput INPUT =
-            new Preprocessing.TableInput(List.of(new Preprocessing.NumericColumn("a", 0, 1, false, null, null)), List.of());
+    private static final Preprocessing.TableInput INPUT = new Preprocessing.TableInput(
+            List.of(new Preprocessing.NumericColumn("a", 0, 1, false, null, null)), List.of());
 
     @TempDir
     Path folder;

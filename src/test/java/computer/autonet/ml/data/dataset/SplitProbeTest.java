@@ -1,11 +1,11 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.split.SplitOptions;
-import computer.autonet.ml.data.dataset.advice.ScoreCaveat;
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.ml.data.dataset.SeededTable.Shape;
+import computer.autonet.ml.data.dataset.advice.ScoreCaveat;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.data.dataset.split.SplitOptions;
 import computer.autonet.testkit.TestData;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import static computer.autonet.ml.data.dataset.ColumnFixture.table;
 import static computer.autonet.ml.data.dataset.SampleFiles.FIXTURES;
 import static computer.autonet.ml.data.dataset.SampleFiles.csv;
@@ -14,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.table.CorpusFile;
 import computer.autonet.port.training.EncodedExamples;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import static computer.autonet.ml.data.dataset.ColumnFixture.table;
 import static computer.autonet.ml.data.dataset.SampleFiles.FIXTURES;
 import static computer.autonet.ml.data.dataset.SampleFiles.utf8;
@@ -12,6 +11,7 @@ import static org.assertj.core.api.Assertions.within;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.column.CellInterpreter;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.DecimalMark;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package computer.autonet.ml.data.text;
 
-import computer.autonet.port.language.SamplingControls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.port.language.ChatTurn;
+import computer.autonet.port.language.SamplingControls;
 import computer.autonet.port.language.ToolChat;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

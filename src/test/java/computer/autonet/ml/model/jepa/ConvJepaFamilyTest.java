@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.ml.model.ParameterLayout;
 import computer.autonet.ml.model.RandomExamples;
-import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;

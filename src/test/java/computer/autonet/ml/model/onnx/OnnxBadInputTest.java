@@ -3,10 +3,10 @@ package computer.autonet.ml.model.onnx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.ml.tensor.cpu.CpuOps;
-import computer.autonet.ml.tensor.cpu.CpuTensor;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.StridedView;
+import computer.autonet.ml.tensor.cpu.CpuOps;
+import computer.autonet.ml.tensor.cpu.CpuTensor;
 import computer.autonet.ml.weights.OnnxFile;
 import computer.autonet.ml.weights.OnnxGraphBuilder;
 import computer.autonet.port.training.TrainingException;

@@ -3,9 +3,9 @@ package computer.autonet.ml.model.onnx;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.ml.model.RandomExamples;
-import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.training.djl.DjlOps;
 import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.ml.weights.Safetensors;

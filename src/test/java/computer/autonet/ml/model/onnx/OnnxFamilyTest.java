@@ -156,6 +156,7 @@ class OnnxFamilyTest {
 
     @Test
     void theGuideListsEverySupportedOperator() throws IOException {
-        assertThat(Files.readString(Path.of("docs/models/onnx.md")).split("\\W+")).containsAll(OnnxOperators.names());
+        assertThat(Files.readString(Path.of("docs/models/onnx.md")).split("\\W+"))
+                .containsAll(OnnxOperators.names());
     }
 }

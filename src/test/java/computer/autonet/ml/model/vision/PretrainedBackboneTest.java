@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.CodedException;
-import computer.autonet.ml.hub.ModelHub;
-import computer.autonet.ml.hub.PretrainedBackbone;
 import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.image.Resampling;
+import computer.autonet.ml.hub.ModelHub;
+import computer.autonet.ml.hub.PretrainedBackbone;
 import computer.autonet.ml.model.SampleModel;
 import computer.autonet.port.training.ModelFamily;
 import java.io.IOException;

@@ -2,13 +2,13 @@ package computer.autonet.ml.model.vision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.ml.hub.ModelHub;
-import computer.autonet.ml.hub.PretrainedBackbone;
 import computer.autonet.ml.data.image.ImageDecoder;
 import computer.autonet.ml.data.image.PixelGrid;
+import computer.autonet.ml.hub.ModelHub;
+import computer.autonet.ml.hub.PretrainedBackbone;
 import computer.autonet.ml.model.CpuModel;
-import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.EncodedExamples;

@@ -1,12 +1,12 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.KernelsTest;
-import computer.autonet.ml.tensor.KeyValueCache;
-import computer.autonet.ml.tensor.kernel.Kernels;
-import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.DecoderOps;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.ml.tensor.DecoderOps;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.KeyValueCache;
+import computer.autonet.ml.tensor.kernel.Kernels;
+import computer.autonet.ml.tensor.kernel.KernelsTest;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

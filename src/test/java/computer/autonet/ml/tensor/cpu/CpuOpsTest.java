@@ -1,22 +1,22 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.VectorKernels;
-import computer.autonet.ml.tensor.UnaryFunction;
-import computer.autonet.ml.tensor.StridedView;
-import computer.autonet.ml.tensor.SlidingWindow;
-import computer.autonet.ml.tensor.kernel.ScalarKernels;
-import computer.autonet.ml.tensor.RotaryAngles;
-import computer.autonet.ml.tensor.kernel.ParallelLoop;
-import computer.autonet.ml.tensor.Ops;
-import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.DecoderOps;
-import computer.autonet.ml.tensor.kernel.CpuFeatures;
-import computer.autonet.ml.tensor.BinaryFunction;
-import computer.autonet.ml.tensor.ArrayOps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.ml.tensor.ArrayOps;
+import computer.autonet.ml.tensor.BinaryFunction;
+import computer.autonet.ml.tensor.DecoderOps;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.RotaryAngles;
+import computer.autonet.ml.tensor.SlidingWindow;
+import computer.autonet.ml.tensor.StridedView;
+import computer.autonet.ml.tensor.UnaryFunction;
+import computer.autonet.ml.tensor.kernel.CpuFeatures;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.ScalarKernels;
+import computer.autonet.ml.tensor.kernel.VectorKernels;
 import computer.autonet.ml.training.djl.DjlOps;
 import computer.autonet.testkit.FloatAssertions;
 import java.lang.reflect.Method;

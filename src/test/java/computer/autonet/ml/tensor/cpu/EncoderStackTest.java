@@ -1,15 +1,15 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.KernelLibraries;
-import computer.autonet.ml.tensor.kernel.NativeLibrary;
-import computer.autonet.ml.tensor.kernel.NativeCalls;
-import computer.autonet.ml.tensor.kernel.KernelChoice;
-import computer.autonet.ml.tensor.FloatMatrix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
+import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.cpu.EncoderComparison.Trial;
+import computer.autonet.ml.tensor.kernel.KernelChoice;
+import computer.autonet.ml.tensor.kernel.KernelLibraries;
+import computer.autonet.ml.tensor.kernel.NativeCalls;
+import computer.autonet.ml.tensor.kernel.NativeLibrary;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,15 +1,15 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.kernel.KernelsTest;
-import computer.autonet.ml.tensor.kernel.ParallelLoop;
-import computer.autonet.ml.tensor.kernel.Kernels;
-import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.FrozenBlock;
-import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.DecoderOps;
-import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.ml.tensor.DecoderOps;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenBlock;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.kernel.CpuFeatures;
+import computer.autonet.ml.tensor.kernel.Kernels;
+import computer.autonet.ml.tensor.kernel.KernelsTest;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.ml.weights.StoredTensor;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,10 +1,10 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.FrozenBlock;
-import computer.autonet.ml.tensor.FloatMatrix;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenBlock;
+import computer.autonet.ml.tensor.FrozenMatrix;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,7 +1,5 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.FloatMatrix;
 import static computer.autonet.ml.tensor.kernel.Int8MatrixTest.product;
 import static computer.autonet.ml.tensor.kernel.Int8MatrixTest.reader;
 import static computer.autonet.ml.tensor.kernel.Int8MatrixTest.row;
@@ -9,6 +7,8 @@ import static computer.autonet.ml.tensor.quantized.WeightFormat.INT4;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Hash;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;

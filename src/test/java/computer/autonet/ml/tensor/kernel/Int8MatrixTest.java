@@ -1,16 +1,16 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.quantized.WeightFormat;
-import computer.autonet.ml.tensor.FrozenRows;
-import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.cpu.CpuTensor;
-import computer.autonet.ml.tensor.cpu.CpuOps;
 import static computer.autonet.ml.tensor.quantized.WeightFormat.INT8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.FrozenRows;
+import computer.autonet.ml.tensor.cpu.CpuOps;
+import computer.autonet.ml.tensor.cpu.CpuTensor;
+import computer.autonet.ml.tensor.quantized.WeightFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

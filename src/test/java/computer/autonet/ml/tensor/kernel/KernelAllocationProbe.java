@@ -1,11 +1,11 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.quantized.VectorRoundedInputs;
-import computer.autonet.ml.tensor.quantized.VectorInt4Levels;
-import computer.autonet.ml.tensor.MatrixView;
-import computer.autonet.ml.tensor.FrozenBlock;
-import computer.autonet.ml.tensor.FloatMatrix;
 import com.sun.management.ThreadMXBean;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenBlock;
+import computer.autonet.ml.tensor.MatrixView;
+import computer.autonet.ml.tensor.quantized.VectorInt4Levels;
+import computer.autonet.ml.tensor.quantized.VectorRoundedInputs;
 import java.lang.management.ManagementFactory;
 
 /** Prints each vector kernel's name and the bytes that one call allocates once it is compiled. It needs {@code -Xbatch}. */

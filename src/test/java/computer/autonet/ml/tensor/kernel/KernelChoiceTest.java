@@ -1,11 +1,11 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.FloatMatrix;
 import static computer.autonet.ml.tensor.kernel.KernelLibraries.CLASS_PATH;
 import static computer.autonet.ml.tensor.kernel.KernelLibraries.JAVA;
 import static computer.autonet.ml.tensor.kernel.KernelLibraries.trials;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.ml.tensor.FloatMatrix;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Proxy;

@@ -1,13 +1,13 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.SlidingWindow;
-import computer.autonet.ml.tensor.MatrixView;
-import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.cpu.CpuTensor;
-import computer.autonet.ml.tensor.cpu.CpuOps;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.MatrixView;
+import computer.autonet.ml.tensor.SlidingWindow;
+import computer.autonet.ml.tensor.cpu.CpuOps;
+import computer.autonet.ml.tensor.cpu.CpuTensor;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;

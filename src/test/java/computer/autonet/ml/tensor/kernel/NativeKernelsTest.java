@@ -1,16 +1,16 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.quantized.WeightFormat;
-import computer.autonet.ml.tensor.MatrixView;
-import computer.autonet.ml.tensor.quantized.Int8Matrix;
-import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.FrozenBlock;
-import computer.autonet.ml.tensor.FloatMatrix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenBlock;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.MatrixView;
+import computer.autonet.ml.tensor.quantized.Int8Matrix;
+import computer.autonet.ml.tensor.quantized.WeightFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

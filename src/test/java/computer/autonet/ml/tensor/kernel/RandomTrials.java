@@ -1,7 +1,7 @@
 package computer.autonet.ml.tensor.kernel;
 
-import computer.autonet.ml.tensor.cpu.EncoderTrials;
 import computer.autonet.ml.tensor.FrozenBlock;
+import computer.autonet.ml.tensor.cpu.EncoderTrials;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,14 +1,14 @@
 package computer.autonet.ml.tensor.quantized;
 
-import computer.autonet.ml.tensor.kernel.Int8MatrixTest;
-import computer.autonet.ml.tensor.kernel.ScalarKernels;
-import computer.autonet.ml.tensor.kernel.Kernels;
-import computer.autonet.ml.tensor.FrozenMatrix;
-import computer.autonet.ml.tensor.FloatMatrix;
 import static computer.autonet.ml.tensor.kernel.Int8MatrixTest.product;
 import static computer.autonet.ml.tensor.kernel.Int8MatrixTest.quantized;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.kernel.Int8MatrixTest;
+import computer.autonet.ml.tensor.kernel.Kernels;
+import computer.autonet.ml.tensor.kernel.ScalarKernels;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;

@@ -2,9 +2,9 @@ package computer.autonet.ml.training.opencl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.ml.data.text.TextTokenizer;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.hub.PretrainedModel;
-import computer.autonet.ml.data.text.TextTokenizer;
 import computer.autonet.ml.model.bert.BertFamily;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.port.training.EncodedExamples;

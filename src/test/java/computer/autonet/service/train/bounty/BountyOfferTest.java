@@ -1,9 +1,5 @@
 package computer.autonet.service.train.bounty;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.run.TrainWorkflow;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Hash;
@@ -13,6 +9,10 @@ import computer.autonet.codec.KnownVersions;
 import computer.autonet.codec.LawCodec;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.run.TrainWorkflow;
 import computer.autonet.testkit.TinyBounty;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,5 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.run.TrainWorkflow;
-import computer.autonet.service.train.TrainSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -27,6 +24,9 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.node.NodeConfig;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.run.TrainWorkflow;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Printed;

@@ -1,13 +1,13 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.run.TrainWorkflow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.model.ClassWeights;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.run.TrainWorkflow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

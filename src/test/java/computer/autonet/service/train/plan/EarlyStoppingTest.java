@@ -1,8 +1,5 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.run.TrainWorkflow;
-import computer.autonet.service.train.run.EmbeddedNetwork;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,6 +13,9 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.project.RoundLoss;
 import computer.autonet.protocol.task.BestRound;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.run.EmbeddedNetwork;
+import computer.autonet.service.train.run.TrainWorkflow;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.Session;
 import java.io.IOException;

@@ -1,9 +1,5 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.run.TrainWorkflow;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.record.RecordJson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +8,10 @@ import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.folder.ModelStatement;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.record.RecordJson;
+import computer.autonet.service.train.run.TrainWorkflow;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;

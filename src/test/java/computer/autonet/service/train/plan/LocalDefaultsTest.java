@@ -1,10 +1,5 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.TrainingRun;
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.run.TrainWorkflow;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.api.ParsedFlags;
@@ -12,6 +7,11 @@ import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.TrainingRun;
+import computer.autonet.service.train.run.TrainWorkflow;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

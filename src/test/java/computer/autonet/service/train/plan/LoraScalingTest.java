@@ -1,7 +1,5 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.run.TrainWorkflow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -10,6 +8,8 @@ import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.protocol.learning.Optimization;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.run.TrainWorkflow;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
 import java.nio.file.Files;

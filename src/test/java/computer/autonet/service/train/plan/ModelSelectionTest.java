@@ -92,7 +92,12 @@ class ModelSelectionTest {
 
     private SavedModel forSolversData(String model) {
         return InitialModel.design(
-                        new ModelDesigner.SampleData(LocalModels.PENGUINS, Optional.of("species"), Optional.empty(), Optional.empty(), Optional.empty()),
+                        new ModelDesigner.SampleData(
+                                LocalModels.PENGUINS,
+                                Optional.of("species"),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty()),
                         new ModelDesigner.Choice(Optional.of(model), 0, Optional.empty(), 1, List.of()),
                         printed::add)
                 .model();

@@ -1,8 +1,5 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.run.TrainWorkflow;
-import computer.autonet.service.train.TrainSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,6 +12,9 @@ import computer.autonet.ml.model.llama.LoraAdapter;
 import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.run.TrainWorkflow;
 import computer.autonet.testkit.TinyGrpo;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;

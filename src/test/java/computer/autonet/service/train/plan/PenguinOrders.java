@@ -1,8 +1,5 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.run.TrainWorkflow;
-import computer.autonet.service.train.run.EmbeddedNetwork;
 import computer.autonet.api.ParsedFlags;
 import computer.autonet.base.Amount;
 import computer.autonet.cli.train.TrainRuns;
@@ -11,6 +8,9 @@ import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.ModelTiming;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.run.EmbeddedNetwork;
+import computer.autonet.service.train.run.TrainWorkflow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,15 +1,10 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.run.ProjectLauncher;
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.run.TrainWorkflow;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.engine.work.training.DatasetUpload;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
@@ -19,6 +14,11 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.run.ProjectLauncher;
+import computer.autonet.service.train.run.TrainWorkflow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -144,11 +144,26 @@ class TrainingQuoteTest {
     private String stakeAdvice(int rulesVersion, long balance, boolean released) {
         Law law = PenguinOrders.LAW.with(Parameter.RULES_VERSION, rulesVersion);
         var stake = new Lock(
-                new ProcessId(Kind.PROJECT, Hash.digest("earlier")), "solver", Asset.ATN, Amount.ofTokens(1_000), 1, released, Optional.empty(), Optional.empty());
+                new ProcessId(Kind.PROJECT, Hash.digest("earlier")),
+                "solver",
+                Asset.ATN,
+                Amount.ofTokens(1_000),
+                1,
+                released,
+                Optional.empty(),
+                Optional.empty());
         List<AccountState> accounts = Collections.nCopies(
                 3,
                 new AccountState(
-                        Optional.empty(), Amount.ofTokens(balance), Tables.with(Tables.empty(), 0L, stake), 1, Tables.empty(), 1, Tables.empty(), Tables.empty(), List.of()));
+                        Optional.empty(),
+                        Amount.ofTokens(balance),
+                        Tables.with(Tables.empty(), 0L, stake),
+                        1,
+                        Tables.empty(),
+                        1,
+                        Tables.empty(),
+                        Tables.empty(),
+                        List.of()));
         var quote = new TrainingQuote(
                 penguins.order(), PenguinOrders.offer("50"), KnownWorkers.of(accounts, accounts, law), law);
         List<String> lines = new ArrayList<>();
@@ -195,7 +210,15 @@ class TrainingQuoteTest {
         for (int penniless : List.of(0, 20)) {
             List<AccountState> accounts = IntStream.range(0, 10_000)
                     .mapToObj(i -> new AccountState(
-                            Optional.empty(), Amount.ofTokens(i < penniless ? 0 : 20_000), Tables.empty(), 0, Tables.empty(), 1, Tables.empty(), Tables.empty(), List.of()))
+                            Optional.empty(),
+                            Amount.ofTokens(i < penniless ? 0 : 20_000),
+                            Tables.empty(),
+                            0,
+                            Tables.empty(),
+                            1,
+                            Tables.empty(),
+                            Tables.empty(),
+                            List.of()))
                     .toList();
 
             KnownWorkers read = KnownWorkers.sample(

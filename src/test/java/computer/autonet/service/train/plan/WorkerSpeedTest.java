@@ -1,8 +1,5 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
-import computer.autonet.service.train.OptionRules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +12,9 @@ import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.train.OptionRules;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;

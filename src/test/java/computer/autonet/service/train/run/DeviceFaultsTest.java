@@ -1,8 +1,5 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.plan.JobPlanner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +11,9 @@ import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.plan.JobPlanner;
 import computer.autonet.testkit.FaultyDevice;
 import computer.autonet.testkit.FaultyDevice.Fault;
 import computer.autonet.testkit.TinyLlama;

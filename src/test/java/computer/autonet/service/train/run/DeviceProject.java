@@ -1,9 +1,5 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.plan.TrainingOrder;
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.plan.JobPlanner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.api.ParsedFlags;
@@ -16,6 +12,10 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.plan.JobPlanner;
+import computer.autonet.service.train.plan.TrainingOrder;
 import computer.autonet.testkit.FaultyDevice;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;

@@ -1,10 +1,5 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.plan.PenguinOrders;
-import computer.autonet.service.train.plan.TrainingOrder;
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.plan.TrainingJob;
-import computer.autonet.service.train.plan.JobPlanner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.app.demo.TinyTask;
@@ -21,6 +16,11 @@ import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.plan.JobPlanner;
+import computer.autonet.service.train.plan.PenguinOrders;
+import computer.autonet.service.train.plan.TrainingJob;
+import computer.autonet.service.train.plan.TrainingOrder;
 import computer.autonet.testkit.TinyGrpo;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +11,8 @@ import computer.autonet.engine.batch.BatchRow;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.port.market.PieceRows;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,5 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.plan.PenguinOrders;
-import computer.autonet.service.train.plan.TrainingOrder;
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.plan.JobPlanner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.adapter.work.WorkFolder;
@@ -29,6 +25,10 @@ import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.plan.JobPlanner;
+import computer.autonet.service.train.plan.PenguinOrders;
+import computer.autonet.service.train.plan.TrainingOrder;
 import computer.autonet.terminal.ProjectStatus;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.TinyLlama;

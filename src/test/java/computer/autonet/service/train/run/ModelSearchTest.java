@@ -1,9 +1,5 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.plan.PenguinOrders;
-import computer.autonet.service.train.plan.TrainingOrder;
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.plan.JobPlanner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +15,10 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.plan.JobPlanner;
+import computer.autonet.service.train.plan.PenguinOrders;
+import computer.autonet.service.train.plan.TrainingOrder;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.Session;
 import java.io.ByteArrayOutputStream;

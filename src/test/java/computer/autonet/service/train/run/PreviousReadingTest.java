@@ -1,10 +1,5 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.plan.PenguinOrders;
-import computer.autonet.service.train.plan.TrainingOrder;
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.plan.JobPlanner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.api.ParsedFlags;
@@ -13,6 +8,11 @@ import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.plan.JobPlanner;
+import computer.autonet.service.train.plan.PenguinOrders;
+import computer.autonet.service.train.plan.TrainingOrder;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.nio.file.Files;

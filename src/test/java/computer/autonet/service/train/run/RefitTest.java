@@ -1,12 +1,5 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.TrainingListener;
-import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainOption;
-import computer.autonet.service.train.record.RecordedRound;
-import computer.autonet.service.train.OptionRules;
-import computer.autonet.service.train.plan.JobPlanner;
-import computer.autonet.service.train.plan.DataPreparation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +8,13 @@ import computer.autonet.api.ParsedFlags;
 import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.service.train.OptionRules;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.plan.DataPreparation;
+import computer.autonet.service.train.plan.JobPlanner;
+import computer.autonet.service.train.record.RecordedRound;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.SingleNode;

@@ -1,6 +1,5 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.TrainingListener;
 import static computer.autonet.protocol.trial.ReportedProject.DISMISSED;
 import static computer.autonet.protocol.trial.ReportedProject.UPHELD;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +14,7 @@ import computer.autonet.codec.KnownVersions;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.trial.TrialState;
+import computer.autonet.service.train.TrainingListener;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.ReportedProjects;

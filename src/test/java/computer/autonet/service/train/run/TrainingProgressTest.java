@@ -1,12 +1,12 @@
 package computer.autonet.service.train.run;
 
-import computer.autonet.service.train.TrainingListener;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.train.TrainingListener;
 import org.junit.jupiter.api.Test;
 
 class TrainingProgressTest {

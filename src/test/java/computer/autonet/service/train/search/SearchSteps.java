@@ -1,9 +1,9 @@
 package computer.autonet.service.train.search;
 
-import computer.autonet.service.train.run.OwnerPayments;
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.service.train.run.OwnerPayments;
 import computer.autonet.terminal.Session;
 
 /** Lets simulations in other packages fund a project as a search does. */

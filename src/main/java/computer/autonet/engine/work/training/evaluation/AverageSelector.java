@@ -1,7 +1,7 @@
 package computer.autonet.engine.work.training.evaluation;
 
-import computer.autonet.engine.work.training.Sequentially;
 import computer.autonet.base.Identity;
+import computer.autonet.engine.work.training.Sequentially;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.scoring.Gains;

@@ -1,8 +1,8 @@
 package computer.autonet.engine.work.training.evaluation;
 
-import computer.autonet.engine.work.training.Sequentially;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
+import computer.autonet.engine.work.training.Sequentially;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelEvaluator;
 import computer.autonet.port.training.ModelManifest;

@@ -1,17 +1,17 @@
 package computer.autonet.engine.work.training.evaluation;
 
-import computer.autonet.engine.work.training.WorkEvent;
-import computer.autonet.engine.work.training.RoundStart;
-import computer.autonet.engine.work.training.Recipes;
-import computer.autonet.engine.work.training.ParticipantContext;
-import computer.autonet.engine.work.training.OwnerDataset;
-import computer.autonet.engine.work.training.replay.CpuConfirmation;
-import computer.autonet.engine.work.training.Concurrently;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.client.encryption.BlobCipher;
+import computer.autonet.engine.work.training.Concurrently;
+import computer.autonet.engine.work.training.OwnerDataset;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.engine.work.training.RoundStart;
+import computer.autonet.engine.work.training.WorkEvent;
+import computer.autonet.engine.work.training.replay.CpuConfirmation;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Trainer;
@@ -91,7 +91,18 @@ public record BountyWork(ParticipantContext context, TaskTerms terms) {
         context.tell(new WorkEvent.Sealed(
                 terms.round(), result.before().accuracy(), result.after().accuracy(), shares, unreadable, List.of()));
         Hash digest = EvidenceDigest.of(readable, List.of(predicted(result.before()), predicted(result.after())));
-        return new Vote(List.of(), List.of(), shares, List.of(), without(readable, shares.keySet()), unreadable, List.of(), Tables.empty(), digest, Optional.empty(), Tables.empty())
+        return new Vote(
+                        List.of(),
+                        List.of(),
+                        shares,
+                        List.of(),
+                        without(readable, shares.keySet()),
+                        unreadable,
+                        List.of(),
+                        Tables.empty(),
+                        digest,
+                        Optional.empty(),
+                        Tables.empty())
                 .with(RoundReport.of(
                                 model().schema().metric().label(),
                                 result.after().metric(),

@@ -1,7 +1,7 @@
 package computer.autonet.engine.work.training.evaluation;
 
-import computer.autonet.engine.work.training.Sequentially;
 import computer.autonet.base.Identity;
+import computer.autonet.engine.work.training.Sequentially;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelManifest;

@@ -1,13 +1,13 @@
 package computer.autonet.engine.work.training.evaluation;
 
-import computer.autonet.engine.work.training.SharedResults;
-import computer.autonet.engine.work.training.Sequentially;
-import computer.autonet.engine.work.training.Recipes;
-import computer.autonet.engine.work.training.ParticipantContext;
-import computer.autonet.engine.work.training.HiddenTasks;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.engine.work.training.HiddenTasks;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.engine.work.training.Sequentially;
+import computer.autonet.engine.work.training.SharedResults;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;

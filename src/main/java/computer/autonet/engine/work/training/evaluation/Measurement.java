@@ -1,17 +1,17 @@
 package computer.autonet.engine.work.training.evaluation;
 
-import computer.autonet.engine.work.training.WorkEvent;
-import computer.autonet.engine.work.training.TrainingSource;
-import computer.autonet.engine.work.training.replay.TrainingReplay;
-import computer.autonet.engine.work.training.SharedResults;
-import computer.autonet.engine.work.training.Sequentially;
-import computer.autonet.engine.work.training.Recipes;
-import computer.autonet.engine.work.training.ParticipantContext;
-import computer.autonet.engine.work.training.replay.LossDigest;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.engine.work.training.Sequentially;
+import computer.autonet.engine.work.training.SharedResults;
+import computer.autonet.engine.work.training.TrainingSource;
+import computer.autonet.engine.work.training.WorkEvent;
+import computer.autonet.engine.work.training.replay.LossDigest;
+import computer.autonet.engine.work.training.replay.TrainingReplay;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.protocol.learning.Parameters;
@@ -191,7 +191,17 @@ public final class Measurement implements TrainingSource.SeatVoter {
                     context.tell(new WorkEvent.Sealed(
                             terms.round(), found.baseAccuracy(), found.accuracy(), found.scores(), unreadable, forged));
                     return new Vote(
-                            unreadable(evidence, truths), found.odd().stream().map(proposers::get).toList(), found.scores(), found.unaveraged(), List.copyOf(rejected), unreadable, forged, seen.copied(found.scores().keySet()), found.evidence(), terms.takesReports() ? Optional.of(found.report()) : Optional.empty(), Tables.empty());
+                            unreadable(evidence, truths),
+                            found.odd().stream().map(proposers::get).toList(),
+                            found.scores(),
+                            found.unaveraged(),
+                            List.copyOf(rejected),
+                            unreadable,
+                            forged,
+                            seen.copied(found.scores().keySet()),
+                            found.evidence(),
+                            terms.takesReports() ? Optional.of(found.report()) : Optional.empty(),
+                            Tables.empty());
                 })
                 .thenApply(vote -> LossDigest.witnessed(vote, evidence, context.me(), sorted.losses()));
     }

@@ -1,21 +1,20 @@
 package computer.autonet.engine.work.training.evaluation;
 
-import java.util.Optional;
-import computer.autonet.engine.work.training.WorkEvent;
-import computer.autonet.engine.work.training.SharedResults;
-import computer.autonet.engine.work.training.replay.ShardReplay;
-import computer.autonet.engine.work.training.Sequentially;
-import computer.autonet.engine.work.training.RoundUpdates;
-import computer.autonet.engine.work.training.Recipes;
-import computer.autonet.engine.work.training.ParticipantContext;
-import computer.autonet.engine.work.training.OwnerDataset;
-import computer.autonet.engine.work.training.replay.LossDigest;
-import computer.autonet.engine.work.training.replay.CpuConfirmation;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.engine.work.training.OwnerDataset;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.engine.work.training.RoundUpdates;
+import computer.autonet.engine.work.training.Sequentially;
+import computer.autonet.engine.work.training.SharedResults;
+import computer.autonet.engine.work.training.WorkEvent;
+import computer.autonet.engine.work.training.replay.CpuConfirmation;
+import computer.autonet.engine.work.training.replay.LossDigest;
+import computer.autonet.engine.work.training.replay.ShardReplay;
 import computer.autonet.engine.work.training.replay.ShardReplay.Checked;
 import computer.autonet.engine.work.training.replay.ShardReplay.Verdict;
 import computer.autonet.port.training.Trainer;
@@ -29,6 +28,7 @@ import computer.autonet.protocol.task.Update;
 import computer.autonet.protocol.task.Vote;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -165,7 +165,17 @@ public final class OwnerDataVoter {
         context.tell(new WorkEvent.Sealed(
                 terms.round(), selection.before().accuracy(), after.accuracy(), scores, unreadable, forged));
         return new Vote(
-                        hidden.unreadable(), List.of(), scores, unaveraged, List.of(), unreadable, forged, Tables.empty(), evidence, Optional.empty(), Tables.empty())
+                        hidden.unreadable(),
+                        List.of(),
+                        scores,
+                        unaveraged,
+                        List.of(),
+                        unreadable,
+                        forged,
+                        Tables.empty(),
+                        evidence,
+                        Optional.empty(),
+                        Tables.empty())
                 .with(RoundReport.of(
                                 Recipes.model(terms.recipe()).schema().metric().label(),
                                 after.metric(),

@@ -1,9 +1,9 @@
 package computer.autonet.engine.work.training.evaluation;
 
-import computer.autonet.engine.work.training.Sequentially;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
+import computer.autonet.engine.work.training.Sequentially;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.ModelDefinition;

@@ -1,7 +1,7 @@
 package computer.autonet.engine.work.training.replay;
 
-import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.port.training.CpuReference;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.protocol.task.TaskTerms;

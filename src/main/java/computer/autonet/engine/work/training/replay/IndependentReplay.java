@@ -1,18 +1,18 @@
 package computer.autonet.engine.work.training.replay;
 
-import computer.autonet.engine.work.training.ShardCodec;
-import computer.autonet.engine.work.training.RoundStart;
-import computer.autonet.engine.work.training.Recipes;
-import computer.autonet.engine.work.training.ParticipantContext;
-import computer.autonet.engine.work.training.OwnerDataset;
-import computer.autonet.engine.work.training.DecryptingTrainer;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
-import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.encryption.ProjectCiphers;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.encryption.BlobCipher;
+import computer.autonet.client.encryption.ProjectCiphers;
+import computer.autonet.engine.work.training.DecryptingTrainer;
+import computer.autonet.engine.work.training.OwnerDataset;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.engine.work.training.RoundStart;
+import computer.autonet.engine.work.training.ShardCodec;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.Trainer;

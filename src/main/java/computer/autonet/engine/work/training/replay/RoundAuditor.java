@@ -1,14 +1,14 @@
 package computer.autonet.engine.work.training.replay;
 
-import computer.autonet.engine.work.training.Recipes;
-import computer.autonet.engine.work.training.timing.DutyTimes;
-import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.engine.challenge.ChallengeExaminer;
 import computer.autonet.engine.challenge.Examination;
+import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.engine.work.training.timing.DatasetSize;
+import computer.autonet.engine.work.training.timing.DutyTimes;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;

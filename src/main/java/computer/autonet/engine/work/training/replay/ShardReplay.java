@@ -1,16 +1,16 @@
 package computer.autonet.engine.work.training.replay;
 
-import computer.autonet.engine.work.training.TrainingSource;
-import computer.autonet.engine.work.training.ShardCodec;
-import computer.autonet.engine.work.training.Sequentially;
-import computer.autonet.engine.work.training.Recipes;
-import computer.autonet.engine.work.training.ParticipantContext;
-import computer.autonet.engine.work.training.OwnerDataset;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.engine.work.training.OwnerDataset;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.engine.work.training.Sequentially;
+import computer.autonet.engine.work.training.ShardCodec;
+import computer.autonet.engine.work.training.TrainingSource;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.learning.Parameters;

@@ -1,13 +1,13 @@
 package computer.autonet.engine.work.training.replay;
 
-import computer.autonet.engine.work.training.TrainingSource;
-import computer.autonet.engine.work.training.SharedResults;
-import computer.autonet.engine.work.training.Recipes;
-import computer.autonet.engine.work.training.ParticipantContext;
-import computer.autonet.engine.work.training.timing.DutyTimes;
-import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.engine.work.training.SharedResults;
+import computer.autonet.engine.work.training.TrainingSource;
+import computer.autonet.engine.work.training.timing.DatasetSize;
+import computer.autonet.engine.work.training.timing.DutyTimes;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.StepTimer;
 import computer.autonet.port.training.Trace;
@@ -28,7 +28,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** One training on a shard of the owner's data. An engine replays it at most once, and never if its own solver ran it (WORK-23). */
-public record ShardTraining(ParticipantContext context, TaskTerms terms, Identity solver, Parameters start, Examples shard) {
+public record ShardTraining(
+        ParticipantContext context, TaskTerms terms, Identity solver, Parameters start, Examples shard) {
     /** Records the result of the honest training. */
     public void remember(Trainer.Trained trained) {
         context.outcomes().trainings.put(key(), TrainingDigest.of(terms, start, trained));

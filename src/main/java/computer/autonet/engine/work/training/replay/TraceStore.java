@@ -1,10 +1,10 @@
 package computer.autonet.engine.work.training.replay;
 
-import computer.autonet.engine.work.training.LocalBlobs;
-import computer.autonet.engine.work.training.Duty;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.LocalBlobs;
 import computer.autonet.port.training.Trace;
 import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.port.training.WorkStore;

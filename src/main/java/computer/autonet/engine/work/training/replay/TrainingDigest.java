@@ -1,11 +1,11 @@
 package computer.autonet.engine.work.training.replay;
 
-import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.policy.RoundPolicies;

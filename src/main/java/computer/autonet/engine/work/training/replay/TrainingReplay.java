@@ -1,17 +1,17 @@
 package computer.autonet.engine.work.training.replay;
 
-import computer.autonet.engine.work.training.TrainingSource;
-import computer.autonet.engine.work.training.SharedData;
-import computer.autonet.engine.work.training.Sequentially;
-import computer.autonet.engine.work.training.Recipes;
-import computer.autonet.engine.work.training.ParticipantContext;
-import computer.autonet.engine.work.training.evaluation.ExampleDeduplicator;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.engine.work.training.Sequentially;
+import computer.autonet.engine.work.training.SharedData;
+import computer.autonet.engine.work.training.TrainingSource;
+import computer.autonet.engine.work.training.evaluation.ExampleDeduplicator;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;

@@ -1,10 +1,5 @@
 package computer.autonet.engine.work.training.replay;
 
-import computer.autonet.engine.work.training.TrainingSource;
-import computer.autonet.engine.work.training.ShardCodec;
-import computer.autonet.engine.work.training.RoundStart;
-import computer.autonet.engine.work.training.Recipes;
-import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
@@ -12,7 +7,12 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.client.RefusedException;
 import computer.autonet.engine.challenge.Examination;
+import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.engine.work.training.RoundStart;
+import computer.autonet.engine.work.training.ShardCodec;
+import computer.autonet.engine.work.training.TrainingSource;
 import computer.autonet.engine.work.training.TrainingSource.AuditData;
+import computer.autonet.engine.work.training.timing.DatasetSize;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;

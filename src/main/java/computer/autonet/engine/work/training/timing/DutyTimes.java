@@ -1,7 +1,7 @@
 package computer.autonet.engine.work.training.timing;
 
-import computer.autonet.engine.work.training.evaluation.UpdateEvaluator;
 import computer.autonet.engine.work.training.evaluation.AverageSelector;
+import computer.autonet.engine.work.training.evaluation.UpdateEvaluator;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelFamily;
@@ -11,8 +11,8 @@ import computer.autonet.port.training.StepTimer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.project.TaskProposers;
+import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.task.VerificationPolicy;
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -1,15 +1,15 @@
 package computer.autonet.engine.work.training.timing;
 
-import computer.autonet.engine.work.training.WorkEvent;
-import computer.autonet.engine.work.training.TrainingSource;
-import computer.autonet.engine.work.training.Recipes;
-import computer.autonet.engine.work.training.ParticipantContext;
-import computer.autonet.engine.work.training.Memoizer;
-import computer.autonet.engine.work.training.Duty;
-import computer.autonet.engine.work.training.replay.CpuConfirmation;
 import computer.autonet.client.RefusedException;
+import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.Memoizer;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.engine.work.training.SharedResults.Timing;
 import computer.autonet.engine.work.training.SharedResults.TimingRun;
+import computer.autonet.engine.work.training.TrainingSource;
+import computer.autonet.engine.work.training.WorkEvent;
+import computer.autonet.engine.work.training.replay.CpuConfirmation;
 import computer.autonet.port.training.ModelTiming;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.process.Code;

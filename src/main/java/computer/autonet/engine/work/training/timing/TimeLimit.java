@@ -1,9 +1,9 @@
 package computer.autonet.engine.work.training.timing;
 
-import computer.autonet.engine.work.training.TrainingSource;
-import computer.autonet.engine.work.training.Recipes;
-import computer.autonet.engine.work.training.replay.OpenedTrace;
 import computer.autonet.base.Durations;
+import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.engine.work.training.TrainingSource;
+import computer.autonet.engine.work.training.replay.OpenedTrace;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.PhaseTimes;

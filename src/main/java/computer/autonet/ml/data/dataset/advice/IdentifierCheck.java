@@ -1,8 +1,8 @@
 package computer.autonet.ml.data.dataset.advice;
 
-import computer.autonet.ml.data.dataset.TrainingColumn;
 import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
 import computer.autonet.ml.data.dataset.ParsedColumn.CellKind;
+import computer.autonet.ml.data.dataset.TrainingColumn;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package computer.autonet.ml.data.dataset.advice;
 
-import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.data.dataset.encode.LabelMeans;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.dataset.encode.LabelMeans;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.CategoricalColumn;
 import computer.autonet.ml.data.table.Cells;
 import java.util.List;

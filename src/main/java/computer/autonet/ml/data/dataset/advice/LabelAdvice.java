@@ -1,14 +1,14 @@
 package computer.autonet.ml.data.dataset.advice;
 
-import computer.autonet.ml.data.dataset.DataImporter;
-import computer.autonet.ml.data.dataset.encode.TagSyntax;
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.data.dataset.ParsedColumn;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
 import computer.autonet.ml.data.column.NumberFit;
 import computer.autonet.ml.data.column.ValueAdjustment;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.ParsedColumn;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.TagSyntax;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset.advice;
 
-import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.dataset.DataPath;
-import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.DataPath;
+import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.text.TextLanguage;

@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset.advice;
 
-import computer.autonet.ml.data.dataset.split.SeededShuffle;
+import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.split.ExternalSort;
-import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.dataset.split.SeededShuffle;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

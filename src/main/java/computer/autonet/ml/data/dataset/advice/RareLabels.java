@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset.advice;
 
-import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.dataset.DataSummary;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.dataset.DataSummary;
+import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.table.Cells;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package computer.autonet.ml.data.dataset.advice;
 
+import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.dataset.encode.LabelMeans;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.CategoricalColumn;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.NumericColumn;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.dataset.LineTally;
-import computer.autonet.ml.data.dataset.CorpusProfile;
 import computer.autonet.base.Hash;
+import computer.autonet.ml.data.dataset.CorpusProfile;
+import computer.autonet.ml.data.dataset.LineTally;
 import computer.autonet.ml.data.table.CorpusChat;
 import computer.autonet.ml.data.table.CorpusFile;
 import computer.autonet.ml.data.table.CorpusRecord;

@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.dataset.DataAnalysis;
-import computer.autonet.ml.data.dataset.CorpusProfile;
 import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.dataset.CorpusProfile;
+import computer.autonet.ml.data.dataset.DataAnalysis;
+import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.CorpusInput;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.InputEncoding;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TextInput;

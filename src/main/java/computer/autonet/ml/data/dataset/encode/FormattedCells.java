@@ -1,13 +1,13 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.dataset.TableProfile;
-import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.dataset.FileConventions;
 import computer.autonet.ml.data.column.CategoryMatcher;
 import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.column.NumberFit;
+import computer.autonet.ml.data.dataset.FileConventions;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.dataset.TableProfile;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;

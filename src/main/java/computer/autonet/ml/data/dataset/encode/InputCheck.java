@@ -1,10 +1,10 @@
 package computer.autonet.ml.data.dataset.encode;
 
 import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.data.table.TableRow;
 import computer.autonet.ml.data.text.TokenCoverage;
 import computer.autonet.ml.data.text.TokenizerLease;
+import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.port.training.TrainingColumns;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.CellTally;
 import computer.autonet.ml.data.column.ColumnNotes;
+import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.DecimalMark;

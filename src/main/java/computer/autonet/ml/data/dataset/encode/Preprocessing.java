@@ -1,6 +1,5 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.dataset.LearningTask;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,11 +12,12 @@ import computer.autonet.ml.data.column.CategoryHash;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.OmittedIfNull;
 import computer.autonet.ml.data.column.ValueAdjustment;
-import computer.autonet.ml.hub.PretrainedDecoder;
+import computer.autonet.ml.data.dataset.LearningTask;
 import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.image.Resampling;
 import computer.autonet.ml.data.image.SampleRange;
 import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.ml.model.llama.DpoFamily;
 import computer.autonet.port.training.Distribution;
 import computer.autonet.port.training.ExampleSchema;
@@ -406,7 +406,8 @@ public record Preprocessing(
         }
 
         /** Sorts by {@code key}, which is the same for every spelling of a label. */
-        public static ClassTarget of(String column, Collection<String> found, String source, UnaryOperator<String> key) {
+        public static ClassTarget of(
+                String column, Collection<String> found, String source, UnaryOperator<String> key) {
             if (found.size() < 2) {
                 throw new DataException(
                         Reason.DATASET_TOO_SMALL,

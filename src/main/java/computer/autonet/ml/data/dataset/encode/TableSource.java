@@ -1,11 +1,5 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.dataset.UnusableRows;
-import computer.autonet.ml.data.dataset.SourceOpener;
-import computer.autonet.ml.data.dataset.RowCounts;
-import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.dataset.LearningTask;
-import computer.autonet.ml.data.dataset.DataSummary;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
@@ -13,6 +7,12 @@ import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.column.CellTally;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
+import computer.autonet.ml.data.dataset.DataSummary;
+import computer.autonet.ml.data.dataset.LearningTask;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.dataset.RowCounts;
+import computer.autonet.ml.data.dataset.SourceOpener;
+import computer.autonet.ml.data.dataset.UnusableRows;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.NumberTarget;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TextInput;
 import computer.autonet.ml.data.table.Cells;

@@ -1,16 +1,16 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.dataset.TrainingColumn;
-import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.dataset.advice.RareLabels;
-import computer.autonet.ml.data.dataset.LearningTask;
-import computer.autonet.ml.data.dataset.InferredLabel;
-import computer.autonet.ml.data.dataset.DataSummary;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
+import computer.autonet.ml.data.dataset.DataSummary;
+import computer.autonet.ml.data.dataset.InferredLabel;
+import computer.autonet.ml.data.dataset.LearningTask;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.dataset.TrainingColumn;
+import computer.autonet.ml.data.dataset.advice.RareLabels;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TagTarget;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableFile;

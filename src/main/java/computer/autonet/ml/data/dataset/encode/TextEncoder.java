@@ -2,10 +2,10 @@ package computer.autonet.ml.data.dataset.encode;
 
 import computer.autonet.ml.data.dataset.LineTally;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TextInput;
-import computer.autonet.ml.hub.ModelHub;
-import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.data.text.TokenCoverage;
 import computer.autonet.ml.data.text.TokenizerLease;
+import computer.autonet.ml.hub.ModelHub;
+import computer.autonet.ml.hub.PretrainedModel;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Locale;

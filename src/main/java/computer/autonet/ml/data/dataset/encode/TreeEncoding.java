@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.dataset.SchemaInference;
-import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
 import computer.autonet.ml.data.column.ValueAdjustment;
+import computer.autonet.ml.data.dataset.DataAnalysis;
+import computer.autonet.ml.data.dataset.SchemaInference;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.CategoricalColumn;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TableInput;

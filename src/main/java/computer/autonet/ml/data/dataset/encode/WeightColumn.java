@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.dataset.split.TimeOrder;
-import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.column.ColumnNotes;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.dataset.split.TimeOrder;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;

@@ -1,12 +1,12 @@
 package computer.autonet.ml.data.dataset.split;
 
-import computer.autonet.ml.data.dataset.encode.TableSource;
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.data.dataset.encode.LabelMeans;
-import computer.autonet.ml.data.dataset.encode.ExampleSource;
 import computer.autonet.ml.data.dataset.encode.CategoryStatistics;
+import computer.autonet.ml.data.dataset.encode.ExampleSource;
+import computer.autonet.ml.data.dataset.encode.LabelMeans;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.CategoricalColumn;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TableInput;
+import computer.autonet.ml.data.dataset.encode.TableSource;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import java.nio.ByteBuffer;

@@ -1,22 +1,22 @@
 package computer.autonet.ml.data.dataset.split;
 
-import computer.autonet.ml.data.dataset.advice.SplitProbe;
-import computer.autonet.ml.data.dataset.advice.ScoreCaveat;
-import computer.autonet.ml.data.dataset.advice.RecordLayout;
-import computer.autonet.ml.data.dataset.encode.RecordEncoder;
-import computer.autonet.ml.data.dataset.encode.RawExample;
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.data.dataset.advice.OverlapCheck;
-import computer.autonet.ml.data.dataset.advice.LeakAdvice;
-import computer.autonet.ml.data.dataset.advice.LabelLeakCheck;
-import computer.autonet.ml.data.dataset.ImportedData;
-import computer.autonet.ml.data.dataset.encode.ExampleSource;
-import computer.autonet.ml.data.dataset.DataSummary;
-import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.dataset.DataAnalysis;
+import computer.autonet.ml.data.dataset.DataSummary;
+import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.data.dataset.advice.LabelLeakCheck;
+import computer.autonet.ml.data.dataset.advice.LeakAdvice;
+import computer.autonet.ml.data.dataset.advice.OverlapCheck;
 import computer.autonet.ml.data.dataset.advice.OverlapCheck.Part;
+import computer.autonet.ml.data.dataset.advice.RecordLayout;
+import computer.autonet.ml.data.dataset.advice.ScoreCaveat;
+import computer.autonet.ml.data.dataset.advice.SplitProbe;
+import computer.autonet.ml.data.dataset.encode.ExampleSource;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.data.dataset.encode.RawExample;
+import computer.autonet.ml.data.dataset.encode.RecordEncoder;
 import computer.autonet.port.training.EncodedExamples;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -101,7 +101,8 @@ public final class DataSplitter {
     }
 
     /** @param groups empty unless the source has the column of {@code --split-by} */
-    public void addTest(Optional<Path> path, ExampleSource source, WeightedRecords testWeights, Optional<GroupSplit> groups) {
+    public void addTest(
+            Optional<Path> path, ExampleSource source, WeightedRecords testWeights, Optional<GroupSplit> groups) {
         var given = new TestData(path, source, testWeights, groups);
         testData = Optional.of(given);
         readTest(given, (example, record) -> {
@@ -228,7 +229,8 @@ public final class DataSplitter {
      *
      * @param rule only groups the examples for cross-fitting
      */
-    public ImportedData keepAll(List<DataAnalysis> parts, Function<DataAnalysis, WeightedRecords> weighting, SplitRule rule) {
+    public ImportedData keepAll(
+            List<DataAnalysis> parts, Function<DataAnalysis, WeightedRecords> weighting, SplitRule rule) {
         var shuffle = new SeededShuffle(scratch, seed);
         long count = 0;
         for (DataAnalysis part : parts) {

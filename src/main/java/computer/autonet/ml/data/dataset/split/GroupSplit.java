@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset.split;
 
-import computer.autonet.ml.data.dataset.encode.RawExample;
-import computer.autonet.ml.data.dataset.LineTally;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.column.CategoryMatcher;
+import computer.autonet.ml.data.dataset.LineTally;
+import computer.autonet.ml.data.dataset.encode.RawExample;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.ml.data.table.TableFile;

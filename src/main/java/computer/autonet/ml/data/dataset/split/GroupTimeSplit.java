@@ -1,7 +1,7 @@
 package computer.autonet.ml.data.dataset.split;
 
-import computer.autonet.ml.data.dataset.encode.RawExample;
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.dataset.encode.RawExample;
 import computer.autonet.ml.data.dataset.split.GroupIndex.Group;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset.split;
 
-import computer.autonet.ml.data.dataset.encode.RawExample;
-import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.dataset.DataAnalysis;
+import computer.autonet.ml.data.dataset.encode.RawExample;
 import java.util.Locale;
 import java.util.function.Consumer;
 

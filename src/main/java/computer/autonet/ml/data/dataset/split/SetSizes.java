@@ -1,11 +1,11 @@
 package computer.autonet.ml.data.dataset.split;
 
-import computer.autonet.ml.data.dataset.encode.RecordEncoder;
-import computer.autonet.ml.data.dataset.LearningTask;
-import computer.autonet.ml.data.dataset.DataImporter;
-import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.dataset.DataAnalysis;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.LearningTask;
+import computer.autonet.ml.data.dataset.encode.RecordEncoder;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.protocol.project.OwnerData;

@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.dataset.split;
 
 import computer.autonet.ml.data.dataset.DataAnalysis;
+
 /**
  * What a training needs of its shards and its validation set (DATA-10).
  *

@@ -1,7 +1,7 @@
 package computer.autonet.ml.data.dataset.split;
 
-import computer.autonet.ml.data.dataset.advice.ScoreCaveat;
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.dataset.advice.ScoreCaveat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

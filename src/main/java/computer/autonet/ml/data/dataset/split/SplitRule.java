@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.dataset.split;
 
 import computer.autonet.ml.data.dataset.encode.RawExample;
+
 /** A way to choose the validation examples of one data set. It sees every example before it chooses. */
 public interface SplitRule {
     /** The key of the example's group. */

@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset.split;
 
-import computer.autonet.ml.data.dataset.encode.RawExample;
 import computer.autonet.base.BlobId;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.SpoolFile;
+import computer.autonet.ml.data.dataset.encode.RawExample;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import java.nio.ByteBuffer;

@@ -1,12 +1,12 @@
 package computer.autonet.ml.data.dataset.split;
 
-import computer.autonet.ml.data.dataset.TableProfile;
-import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.dataset.FileConventions;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
+import computer.autonet.ml.data.dataset.FileConventions;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.dataset.TableProfile;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
 import java.util.List;

@@ -1,8 +1,8 @@
 package computer.autonet.ml.data.dataset.split;
 
-import computer.autonet.ml.data.dataset.encode.RawExample;
-import computer.autonet.ml.data.dataset.LineTally;
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.dataset.LineTally;
+import computer.autonet.ml.data.dataset.encode.RawExample;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;

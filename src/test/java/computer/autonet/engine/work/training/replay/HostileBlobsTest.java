@@ -1,13 +1,13 @@
 package computer.autonet.engine.work.training.replay;
 
-import computer.autonet.engine.work.training.ParticipantContext;
-import computer.autonet.engine.work.training.evaluation.ExampleDeduplicator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Town;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.evaluation.ExampleDeduplicator;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;

@@ -1,16 +1,16 @@
 package computer.autonet.engine.work.training.replay;
 
-import computer.autonet.engine.work.training.Duties;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.node.RepeatCommand;
-import computer.autonet.app.demo.adversary.Behaviour;
 import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Town;
+import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.replay.RevealedWork.Committee;
 import computer.autonet.engine.work.training.replay.RevealedWork.Verdict;
 import computer.autonet.ml.data.DataSets;

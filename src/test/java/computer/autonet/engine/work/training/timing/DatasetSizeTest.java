@@ -1,11 +1,11 @@
 package computer.autonet.engine.work.training.timing;
 
-import computer.autonet.engine.work.training.SolverDataSource;
-import computer.autonet.engine.work.training.replay.ShardTraining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Town;
+import computer.autonet.engine.work.training.SolverDataSource;
+import computer.autonet.engine.work.training.replay.ShardTraining;
 import computer.autonet.ml.model.SampleModel;
 import computer.autonet.ml.model.bert.BertFamily;
 import computer.autonet.ml.model.bert.EncoderShape;

@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ColumnCheckTest {
-    private static final Preprocessing.TableInput TABLE =
-            new Preprocessing.TableInput(List.of(new Preprocessing.NumericColumn("x", 0, 1, false, null, null)), List.of());
+    private static final Preprocessing.TableInput TABLE = new Preprocessing.TableInput(
+            List.of(new Preprocessing.NumericColumn("x", 0, 1, false, null, null)), List.of());
     private static final Preprocessing MODEL =
             new Preprocessing(TABLE, new Preprocessing.ClassTarget("y", List.of("a", "b")));
 

@@ -1,16 +1,16 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.dataset.SampleFiles;
-import computer.autonet.ml.data.dataset.ColumnFixture;
-import computer.autonet.ml.data.dataset.advice.LanguageSurvey;
-import computer.autonet.ml.data.dataset.DataImporter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.ml.data.ReaderRevision;
-import computer.autonet.ml.hub.ModelHub;
-import computer.autonet.ml.hub.PretrainedModel;
+import computer.autonet.ml.data.dataset.ColumnFixture;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.SampleFiles;
+import computer.autonet.ml.data.dataset.advice.LanguageSurvey;
 import computer.autonet.ml.data.text.TextLanguage;
 import computer.autonet.ml.data.text.TokenizerLease;
+import computer.autonet.ml.hub.ModelHub;
+import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,14 +1,14 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.dataset.ColumnFixture;
-import computer.autonet.ml.data.dataset.split.SplitOptions;
-import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.dataset.DataImporter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.dataset.ColumnFixture;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.dataset.split.SplitOptions;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainingException;

@@ -1,10 +1,10 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.dataset.split.SplitOptions;
-import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.dataset.ImportedData;
-import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.DataAnalysis;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.dataset.split.SplitOptions;
 import computer.autonet.ml.selection.ModelSelection;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelDesigner;

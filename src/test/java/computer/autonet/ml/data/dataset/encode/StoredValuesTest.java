@@ -1,10 +1,5 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.dataset.SampleFiles;
-import computer.autonet.ml.data.dataset.ColumnFixture;
-import computer.autonet.ml.data.dataset.split.SplitOptions;
-import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.dataset.advice.InheritedValues;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,7 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import computer.autonet.cli.train.ReadingFlags;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.column.ValueAdjustment;
+import computer.autonet.ml.data.dataset.ColumnFixture;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.dataset.SampleFiles;
+import computer.autonet.ml.data.dataset.advice.InheritedValues;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TableInput;
+import computer.autonet.ml.data.dataset.split.SplitOptions;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package computer.autonet.ml.data.dataset.split;
 
-import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.dataset.DataImporter;
-import computer.autonet.ml.data.dataset.DataAnalysis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.ml.data.DataSets;
+import computer.autonet.ml.data.dataset.DataAnalysis;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.image.ImageDecoder;
 import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.image.Resampling;

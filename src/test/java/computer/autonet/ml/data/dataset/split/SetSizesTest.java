@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset.split;
 
-import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.dataset.DataImporter;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.ReadOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

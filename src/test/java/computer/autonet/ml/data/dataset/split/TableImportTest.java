@@ -1,13 +1,5 @@
 package computer.autonet.ml.data.dataset.split;
 
-import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.data.dataset.PredictionInputs;
-import computer.autonet.ml.data.dataset.LearningTask;
-import computer.autonet.ml.data.dataset.ImportedData;
-import computer.autonet.ml.data.dataset.DataSummary;
-import computer.autonet.ml.data.dataset.DataImporter;
-import computer.autonet.ml.data.dataset.DataAnalysis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +7,14 @@ import computer.autonet.base.BlobId;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.dataset.DataAnalysis;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.DataSummary;
+import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.data.dataset.LearningTask;
+import computer.autonet.ml.data.dataset.PredictionInputs;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TableInput;
 import computer.autonet.ml.data.table.DecimalMark;
@@ -156,7 +156,8 @@ public class TableImportTest {
                 "id,X,colour,same,y\n" + "1,1,red,k,b\n2,5,blue,k,a\n3,NA,red,k,a\n4,99,pink,k,\n".repeat(5),
                 ReadOptions.labelled("y"));
         assertThat(learned.input().columns()).containsExactly("x", "colour");
-        assertThat(((TableInput) learned.input()).numeric()).containsExactly(new NumericColumn("x", 3, 2, true, null, null));
+        assertThat(((TableInput) learned.input()).numeric())
+                .containsExactly(new NumericColumn("x", 3, 2, true, null, null));
         assertThat(learned.labels()).containsExactly("a", "b");
 
         List<InputBatch> batches = new ArrayList<>();
