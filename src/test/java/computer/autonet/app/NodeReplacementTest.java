@@ -134,7 +134,10 @@ class NodeReplacementTest {
         Patience.await(
                 "the project is founded",
                 SECONDS,
-                () -> Local.await(client.project(project), SECONDS).state() instanceof ProjectState.Founded);
+                () -> Local.await(
+                        client.project(project)
+                                .handle((seen, absent) -> seen != null && seen.state() instanceof ProjectState.Founded),
+                        SECONDS));
         return (ProjectState.Founded)
                 Local.await(client.project(project), SECONDS).state();
     }
