@@ -16,7 +16,7 @@ import computer.autonet.client.RemoteGateway;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.market.PublishedModels;
-import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.Pieces;
@@ -204,7 +204,7 @@ class BatchNetworkTest {
 
     private static MarketModel lyingAfterTheFirstPiece(
             ModelDefinition definition, Parameters parameters, BlobSource blobs) {
-        MarketModel honest = MarketModelLoader.open((ModelManifest) definition, parameters, blobs, 1);
+        MarketModel honest = ModelLoader.cpu(1).sold((ModelManifest) definition, parameters, blobs);
         var started = new AtomicBoolean();
         Pieces.Row zeros = Pieces.Row.of(new PieceRows.Embedding(1, new float[16]).toBytes());
         return (request, units, cancelled) -> started.getAndSet(true)

@@ -7,6 +7,7 @@ import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.folder.ModelCard;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.hub.PretrainedDecoder;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.llama.LlamaDecoder;
@@ -93,7 +94,7 @@ public final class LanguageReference {
         for (Path folder : models) {
             SavedModel model = LanguageModels.load(folder.toString(), note -> {});
             int[] ids;
-            try (TextGenerator generator = LanguageModels.open(model, 1)) {
+            try (TextGenerator generator = ModelLoader.cpu(1).generator(model)) {
                 boolean chats = new String(model.preprocessing().get(ChatTokenizer.CONFIG), StandardCharsets.UTF_8)
                         .contains("chat_template");
                 ids = chats

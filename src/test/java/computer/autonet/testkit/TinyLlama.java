@@ -2,6 +2,7 @@ package computer.autonet.testkit;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.llama.DecoderShape;
@@ -64,7 +65,7 @@ public final class TinyLlama {
     }
 
     public static TextGenerator open(Path folder) throws IOException {
-        return LanguageModels.open(LanguageModels.load(write(folder).toString(), note -> {}), 1);
+        return ModelLoader.cpu(1).generator(LanguageModels.load(write(folder).toString(), note -> {}));
     }
 
     private static String tokenizer() {

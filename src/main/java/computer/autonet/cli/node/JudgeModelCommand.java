@@ -11,7 +11,7 @@ import computer.autonet.client.court.ModelReview;
 import computer.autonet.client.court.ModelReviews;
 import computer.autonet.engine.governance.jury.ReviewGenerator;
 import computer.autonet.ml.inference.MarketJson;
-import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.ModelDefinition;
@@ -95,7 +95,7 @@ public final class JudgeModelCommand implements Callable<Integer> {
                         "NO_SUCH_MODEL", "the project has no language model", "review a project that has one");
             }
             int threads = Runtime.getRuntime().availableProcessors();
-            return MarketModelLoader.languageModel((ModelManifest) definition, parameters, blobs, threads);
+            return ModelLoader.cpu(threads).sold((ModelManifest) definition, parameters, blobs);
         };
     }
 

@@ -1,12 +1,13 @@
 package computer.autonet.cli.serve;
 
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.service.predict.RemoteModel;
 import computer.autonet.service.serve.ModelServer;
 import computer.autonet.service.serve.ServedModel;
-import computer.autonet.service.serve.ServedModelLoader;
+import computer.autonet.service.serve.ServedModels;
 import computer.autonet.service.serve.ServedTexts;
 import computer.autonet.support.Cores;
 import computer.autonet.support.UserError;
@@ -159,11 +160,11 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
 
     private List<ServedModel> load() {
         var texts = new ServedTexts(truncate, alone);
-        var loader = new ServedModelLoader(threads, quantization, texts, output::progress);
-        sources.forEach(source -> models.add(loader.among(sources, source).local(nameOf(source), source)));
+        var served = new ServedModels(ModelLoader.cpu(threads), quantization, texts, output::progress);
+        sources.forEach(source -> models.add(served.among(sources, source).local(nameOf(source), source)));
         if (project != null) {
             try (Session session = gateway.openPatiently(new GrpcConnector())) {
-                models.add(loader.published(nameOf(project), RemoteModel.find(session, project, round)));
+                models.add(served.published(nameOf(project), RemoteModel.find(session, project, round)));
             }
         }
         if (market.id != null) {

@@ -18,13 +18,13 @@ import java.util.function.Function;
 final class HeadPieces {
     private HeadPieces() {}
 
-    static MarketModel open(PretrainedHead head, SavedModel saved, int threads) {
+    static MarketModel open(PretrainedHead head, SavedModel saved, ModelLoader loader) {
         ModelManifest manifest = saved.manifest();
         return switch (head) {
             case SEQUENCE, TOKEN ->
-                texts(head, manifest.schema(), new TextHeadModel(manifest, saved.frozen(), threads));
-            case IMAGE -> images(manifest.schema(), new ImageHeadModel(manifest, saved.frozen(), threads));
-            case POOLING -> MarketPredictor.unnormalized(saved, threads);
+                texts(head, manifest.schema(), loader.textHead(saved));
+            case IMAGE -> images(manifest.schema(), loader.imageHead(saved));
+            case POOLING -> MarketPredictor.unnormalized(saved, loader);
         };
     }
 

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.ml.grammar.ReplyGrammar;
 import computer.autonet.ml.inference.GenerationJson.Call;
-import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.language.GeneratedText;
 import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.GenerationException;
@@ -55,11 +54,11 @@ public final class MarketGenerator implements MarketModel {
         this.extended = extended;
     }
 
-    static MarketModel open(SavedModel model, int threads, BlobOrigin origin) {
+    static MarketModel open(SavedModel model, ModelLoader loader, BlobOrigin origin) {
         var plain = new SavedModel(
                 GenerationJson.plain(model.manifest()), model.frozen(), model.preprocessing(), model.parameters());
         return new MarketGenerator(
-                LanguageModels.open(plain, threads, origin),
+                loader.generator(plain, origin),
                 GenerationJson.isExtended(model.manifest()),
                 MarketFunction.Model.travelsPacked(model.manifest()));
     }

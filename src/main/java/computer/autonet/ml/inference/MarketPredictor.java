@@ -10,7 +10,6 @@ import computer.autonet.ml.data.text.SentenceTokenizer;
 import computer.autonet.ml.data.text.TextTokenizer;
 import computer.autonet.ml.folder.LocalModelFiles;
 import computer.autonet.ml.hub.ModelHub;
-import computer.autonet.ml.model.bert.QuantizedEncoders;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.Pieces;
@@ -47,27 +46,27 @@ final class MarketPredictor implements MarketModel {
     private @Nullable TextTokenizer tokenizer;
     private @Nullable SentenceTokenizer sentenceTokenizer;
 
-    MarketPredictor(SavedModel saved, int threads) {
-        this(saved, threads, true);
+    MarketPredictor(SavedModel saved, ModelLoader loader) {
+        this(saved, loader, true);
     }
 
-    private MarketPredictor(SavedModel saved, int threads, boolean normalized) {
+    private MarketPredictor(SavedModel saved, ModelLoader loader, boolean normalized) {
         this.normalized = normalized;
         schema = saved.manifest().schema();
         preprocessing = saved.preprocessing();
         labels = !preprocessing.containsKey(Preprocessing.FILE)
                 ? List.of()
                 : new LocalModelFiles().labels(saved.manifest(), preprocessing);
-        model = QuantizedEncoders.open(saved, threads);
+        model = loader.predictor(saved);
         parameters = saved.parameters().toArray();
-        encoder = SentenceEncoder.of(model, parameters, threads);
+        encoder = SentenceEncoder.of(model, parameters, loader.threads());
     }
 
     /** For a model with {@link PretrainedHead#POOLING}, whose embeddings keep their lengths. */
-    static MarketPredictor unnormalized(SavedModel saved, int threads) {
+    static MarketPredictor unnormalized(SavedModel saved, ModelLoader loader) {
         ModelManifest plain = saved.manifest().withoutSetting(PretrainedHead.SETTING);
         return new MarketPredictor(
-                new SavedModel(plain, saved.frozen(), saved.preprocessing(), saved.parameters()), threads, false);
+                new SavedModel(plain, saved.frozen(), saved.preprocessing(), saved.parameters()), loader, false);
     }
 
     @Override

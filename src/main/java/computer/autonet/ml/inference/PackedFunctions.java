@@ -23,7 +23,7 @@ public final class PackedFunctions {
         BlobSource source = local.blobs();
         ModelManifest given = model.manifest();
         SavedModel packed = LanguageModels.packed(
-                MarketModelLoader.download(GenerationJson.plain(given), model.parameters(source), source),
+                ModelLoader.download(GenerationJson.plain(given), model.parameters(source), source),
                 threads,
                 source.origin());
         ModelManifest manifest =

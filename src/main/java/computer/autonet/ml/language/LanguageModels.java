@@ -16,6 +16,7 @@ import computer.autonet.ml.model.llama.LlamaDecoder;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.ml.model.llama.grpo.GrpoSettings;
+import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.language.GenerationException;
@@ -111,22 +112,11 @@ public final class LanguageModels {
                 Parameters.of(new float[design.manifest().parameterCount()]));
     }
 
-    /** Opens a model on the reproducible kernels, with its manifest's {@link Quantization}; throws MODEL_UNSUPPORTED unless it {@link #generatesText}. */
-    public static TextGenerator open(SavedModel model, int threads) {
-        return open(model, threads, ComputeEngine.CPU);
-    }
-
-    /** Only {@link ComputeEngine#CPU} gives the same text on every machine. */
-    public static TextGenerator open(SavedModel trained, int threads, ComputeEngine engine) {
-        return open(trained, threads, engine, BlobOrigin.LOCAL);
-    }
-
-    /** For a model that someone else may have chosen. */
-    public static TextGenerator open(SavedModel model, int threads, BlobOrigin origin) {
-        return open(model, threads, ComputeEngine.CPU, origin);
-    }
-
-    private static TextGenerator open(SavedModel trained, int threads, ComputeEngine engine, BlobOrigin origin) {
+    /**
+     * Opens a model with its manifest's {@link Quantization}; throws MODEL_UNSUPPORTED unless it {@link #generatesText}. Other packages
+     * call it through {@code ModelLoader}.
+     */
+    public static TextGenerator open(SavedModel trained, Backend backend, int threads, BlobOrigin origin) {
         SavedModel model = withoutEnvironment(trained);
         if (!generatesText(model.manifest())
                 || !(Preprocessing.from(model.preprocessing()).input() instanceof Preprocessing.CorpusInput input)) {
@@ -135,8 +125,7 @@ public final class LanguageModels {
                     "a model of family " + model.manifest().family() + " does not generate text",
                     "use a language model, or give this one a file of inputs");
         }
-        Quantization quantization = Quantization.of(trained.manifest());
-        requireCompatible(quantization, engine);
+        
         var family = new LlamaFamily();
         family.requireRoomForGeneration(model.manifest());
         int vocabulary = DecoderShape.of(model.manifest()).vocabulary();
@@ -148,7 +137,7 @@ public final class LanguageModels {
         ChatTokenizer tokenizer;
         try {
             decoder = new LlamaDecoder(
-                    engine.apply(family.openForGeneration(model, origin, threads), threads),
+                    ComputeEngine.place(family.openForGeneration(model, origin, threads), backend),
                     model.parameters().toArray(),
                     threads);
             tokenizer = loading.join();

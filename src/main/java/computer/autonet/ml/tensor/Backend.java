@@ -14,12 +14,14 @@ public interface Backend {
     }
 
     /** The reproducible kernels of class {@code cpu-2}. */
+    record Cpu(int threads) implements Backend {
+        @Override
+        public <R> R run(Function<Ops<?>, R> pass) {
+            return pass.apply(new CpuOps(threads));
+        }
+    }
+
     static Backend cpu(int threads) {
-        return new Backend() {
-            @Override
-            public <R> R run(Function<Ops<?>, R> pass) {
-                return pass.apply(new CpuOps(threads));
-            }
-        };
+        return new Cpu(threads);
     }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.ml.training;
 
+import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.BackendSwitchable;
 import computer.autonet.ml.training.djl.DjlBackend;
 import computer.autonet.port.training.TrainableModel;
@@ -13,18 +14,32 @@ public enum ComputeEngine {
     /** PyTorch through DJL, on a GPU if it finds one. Its results cannot be replayed. */
     DJL;
 
+    public Backend backend(int threads) {
+        return this == CPU ? Backend.cpu(threads) : new DjlBackend(threads);
+    }
+
     /** Moves a model that was just opened to this engine. */
     public TrainableModel apply(TrainableModel model, int threads) {
-        if (this == CPU) {
-            return model;
+        return place(model, backend(threads));
+    }
+
+    /** Moves a model that was just opened, and so is on the CPU, to a back end. */
+    public static TrainableModel place(TrainableModel model, Backend backend) {
+        if (model instanceof BackendSwitchable<?> switchable && !(backend instanceof Backend.Cpu)) {
+            return (TrainableModel) switchable.on(backend);
         }
-        if (model instanceof BackendSwitchable<?> switchable) {
-            return (TrainableModel) switchable.on(new DjlBackend(threads));
+        requireCpu(backend);
+        return model;
+    }
+
+    /** For a model that cannot change its back end. */
+    public static void requireCpu(Backend backend) {
+        if (!(backend instanceof Backend.Cpu)) {
+            throw new TrainingException(
+                    TrainingException.Reason.ENGINE_UNAVAILABLE,
+                    "this kind of model does not run on DJL",
+                    "leave out --engine");
         }
-        throw new TrainingException(
-                TrainingException.Reason.ENGINE_UNAVAILABLE,
-                "this kind of model does not run on DJL",
-                "leave out --engine");
     }
 
     @Override

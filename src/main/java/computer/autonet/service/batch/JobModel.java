@@ -10,7 +10,7 @@ import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.inference.MarketJson;
-import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.market.LocalFunction;
@@ -86,7 +86,7 @@ public record JobModel(
                 false,
                 true,
                 saved::preprocessing,
-                () -> MarketModelLoader.open(saved, threads),
+                () -> ModelLoader.cpu(threads).sold(saved),
                 ModelStatistics.columnsOf(source, stored));
     }
 
@@ -151,7 +151,7 @@ public record JobModel(
                 () -> Interruptibly.join(local.blobs().readAll(manifest.preprocessing())),
                 () -> {
                     requireHeap(manifest);
-                    return MarketModelLoader.open(manifest, model.parameters(local.blobs()), local.blobs(), threads);
+                    return ModelLoader.cpu(threads).sold(manifest, model.parameters(local.blobs()), local.blobs());
                 });
     }
 

@@ -12,6 +12,7 @@ import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.inference.HeadlessEncoder;
 import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.inference.PackedFunctions;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.market.LocalFunction;
@@ -177,7 +178,7 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
 
     private MarketModel load(ModelDefinition definition, Parameters parameters, BlobSource blobs) {
         return definition instanceof ModelManifest manifest
-                ? MarketModelLoader.open(manifest, parameters, blobs, threads)
+                ? ModelLoader.cpu(threads).sold(manifest, parameters, blobs)
                 : new MarketModelLoader(builtIn.get(), threads).load(definition, parameters, blobs);
     }
 }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import computer.autonet.ml.grammar.ContentFormat;
 import computer.autonet.ml.grammar.ReplyGrammar;
-import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GeneratedText;
 import computer.autonet.port.language.GenerationException;
@@ -30,7 +30,7 @@ final class ChatModel {
     private static final String WITHOUT_THINKING = "{\"enable_thinking\": false}";
 
     private final SavedModel saved;
-    private final int threads;
+    private final ModelLoader loader;
 
     /** Answers share the lock, and closing waits for them. */
     private final ReadWriteLock inUse = new ReentrantReadWriteLock();
@@ -39,9 +39,9 @@ final class ChatModel {
     private volatile boolean closed;
 
     /** Takes a model whose manifest names its quantization. */
-    ChatModel(SavedModel saved, int threads) {
+    ChatModel(SavedModel saved, ModelLoader loader) {
         this.saved = saved;
-        this.threads = threads;
+        this.loader = loader;
     }
 
     long weightBytes() {
@@ -53,7 +53,7 @@ final class ChatModel {
             throw new CancellationException("the model is closed");
         }
         if (generator == null) {
-            generator = LanguageModels.open(saved, threads).withPrefixCache("judge");
+            generator = loader.generator(saved).withPrefixCache("judge");
         }
         return generator;
     }

@@ -2,6 +2,7 @@ package computer.autonet.service.judge;
 
 import computer.autonet.adapter.llm.LocalJudge;
 import computer.autonet.adapter.llm.UntrustedText;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.language.ChatTurn;
@@ -36,7 +37,7 @@ public final class SharedChatModels implements LocalModel.Opener {
         SavedModel saved = quantization.apply(loaded);
         ReplayableModel name = ModelHashes.of(saved);
         synchronized (OPEN) {
-            Copy copy = OPEN.computeIfAbsent(name, absent -> new Copy(new ChatModel(saved, threads), new HashSet<>()));
+            Copy copy = OPEN.computeIfAbsent(name, absent -> new Copy(new ChatModel(saved, ModelLoader.cpu(threads)), new HashSet<>()));
             var handle = new Handle(copy, name, PathNames.isFolder(nameOrFolder) ? "" : nameOrFolder);
             copy.handles().add(handle);
             return handle;

@@ -1,8 +1,8 @@
 package computer.autonet.service.predict;
 
 import computer.autonet.ml.data.Cancellation;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.language.LanguageModels;
-import computer.autonet.ml.model.bert.QuantizedEncoders;
 import computer.autonet.ml.prediction.DetailRequest;
 import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.ml.prediction.PredictionAnnotator;
@@ -26,7 +26,11 @@ public final class SharedModel implements AutoCloseable {
     /** A batch is too small to keep more threads busy. */
     private static final int THREADS = Math.min(8, Runtime.getRuntime().availableProcessors());
 
-    private record Arithmetic(ComputeEngine engine, Quantization quantization) {}
+    private record Arithmetic(ComputeEngine engine, Quantization quantization) {
+        ModelLoader loader() {
+            return new ModelLoader(engine.backend(THREADS), THREADS);
+        }
+    }
 
     private final SavedModel saved;
     private final PredictionAnnotator annotator;
@@ -78,7 +82,7 @@ public final class SharedModel implements AutoCloseable {
 
     private Predictor open(Arithmetic arithmetic) {
         TrainableModel model =
-                arithmetic.engine.apply(QuantizedEncoders.open(arithmetic.quantization.apply(saved), THREADS), THREADS);
+                arithmetic.loader().predictor(arithmetic.quantization.apply(saved));
         float[] parameters = saved.parameters().toArray();
         return new Predictor(
                 saved.manifest(),
@@ -93,7 +97,7 @@ public final class SharedModel implements AutoCloseable {
             requireOpen();
             TextGenerator opened = generators.computeIfAbsent(
                     new Arithmetic(engine, quantization),
-                    key -> LanguageModels.open(quantization.apply(saved), THREADS, engine));
+                    key -> key.loader().generator(quantization.apply(saved)));
             generations++;
             return opened;
         });

@@ -19,7 +19,7 @@ import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.engine.work.Town;
-import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.model.bert.ByteLevelBert;
 import computer.autonet.ml.model.bert.TinyHeads;
 import computer.autonet.port.market.MarketModel;
@@ -93,7 +93,7 @@ class BatchFrontEndsTest {
         for (ProcessId market : Town.get(node.client().processes(MarketRules.KIND))) {
             if (served.add(seller + " " + market)) {
                 var models = new PublishedModels((definition, parameters, blobs) -> {
-                    MarketModel honest = MarketModelLoader.open((ModelManifest) definition, parameters, blobs, 1);
+                    MarketModel honest = ModelLoader.cpu(1).sold((ModelManifest) definition, parameters, blobs);
                     return (request, units, cancelled) -> {
                         MarketModel.Output output = honest.answer(request, units, cancelled);
                         byte[] bytes = output.bytes().toArray();

@@ -21,6 +21,7 @@ import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.training.replay.RoundAuditor;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.court.CourtEvent;
@@ -252,7 +253,7 @@ class ConfidentialTrainingTest {
                 .asText();
         Bytes request = Bytes.of("{\"prompt\":\"To be\",\"max_tokens\":4}".getBytes(StandardCharsets.UTF_8));
         try (var sold = new PublishedModels(new MarketModelLoader(node.trainer(), 1), Optional.of(Town.key(1)));
-                var saved = MarketModelLoader.open(ModelFolder.read(folder.resolve("model")), 1)) {
+                var saved = ModelLoader.cpu(1).sold(ModelFolder.read(folder.resolve("model")))) {
             assertThat(sold.answer(new MarketClient(node.client(), ProcessId.parse(id)), 1, request, 100, () -> false))
                     .isEqualTo(saved.answer(request, 100, () -> false));
         }

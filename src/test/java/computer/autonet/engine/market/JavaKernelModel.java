@@ -3,7 +3,7 @@ package computer.autonet.engine.market;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Bytes;
-import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
@@ -91,7 +91,7 @@ final class JavaKernelModel implements MarketModel {
             contents.add(Files.readAllBytes(file(Path.of(arguments[0]), blob)));
         }
         BlobSource blobs = BlobSource.of(contents);
-        try (MarketModel model = MarketModelLoader.open(function.manifest(), function.parameters(blobs), blobs, 1)) {
+        try (MarketModel model = ModelLoader.cpu(1).sold(function.manifest(), function.parameters(blobs), blobs)) {
             Output output = model.recompute(
                     Bytes.of(HEX.parseHex(arguments[2])),
                     Integer.parseInt(arguments[3]),

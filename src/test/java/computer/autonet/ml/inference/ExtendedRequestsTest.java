@@ -53,8 +53,8 @@ class ExtendedRequestsTest {
         var model = (MarketFunction.Model) base.function();
         description = (MarketFunction.Model)
                 MarketFunction.parse(new MarketFunction.Model(GenerationJson.extended(model.manifest())).toBytes());
-        plain = MarketModelLoader.open(model.manifest(), model.parameters(base.blobs()), base.blobs(), 1);
-        extended = MarketModelLoader.open(description.manifest(), model.parameters(base.blobs()), base.blobs(), 1);
+        plain = ModelLoader.cpu(1).sold(model.manifest(), model.parameters(base.blobs()), base.blobs());
+        extended = ModelLoader.cpu(1).sold(description.manifest(), model.parameters(base.blobs()), base.blobs());
     }
 
     @AfterAll

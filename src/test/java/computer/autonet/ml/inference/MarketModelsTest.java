@@ -215,7 +215,7 @@ class MarketModelsTest {
     void generationFollowsTheSeedAndStaysWithinItsUnits() throws IOException {
         SavedModel saved = LanguageModels.load(TinyLlama.write(folder).toString(), line -> {});
         try (MarketModel model = open(saved);
-                TextGenerator generator = LanguageModels.open(saved, 2)) {
+                TextGenerator generator = ModelLoader.cpu(2).generator(saved)) {
             GeneratedText expected =
                     generator.generate(generator.encode("abc"), new GenerationSettings(8, 0.8, 1, 7, List.of(), 2));
             String request = "{'prompt':'abc','max_tokens':8,'temperature':0.8,'seed':7,'logprobs':2}";

@@ -54,7 +54,7 @@ class ModelPiecesTest {
                 .forEach(blob -> assertThat(BlobRef.of(
                                 local.blobs().read(blob).toCompletableFuture().join()))
                         .isEqualTo(blob));
-        return MarketModelLoader.open(model.manifest(), model.parameters(local.blobs()), local.blobs(), 1);
+        return ModelLoader.cpu(1).sold(model.manifest(), model.parameters(local.blobs()), local.blobs());
     }
 
     private static List<Pieces.Row> ask(MarketModel model, List<Bytes> rows) {
@@ -176,7 +176,7 @@ class ModelPiecesTest {
         for (SavedModel saved : List.of(
                 textModel("good,1.5,a,up\nbad,2.5,b,down\n"), LocalModels.trees(folder.resolve("t.csv"), "y"))) {
             EncodedExamples examples = RandomExamples.of(saved.manifest().schema(), 70, 1);
-            try (MarketModel model = MarketModelLoader.open(saved, 1)) {
+            try (MarketModel model = ModelLoader.cpu(1).sold(saved)) {
                 assertThat(ask(
                                 model,
                                 IntStream.range(0, 70)

@@ -27,7 +27,7 @@ class OnePassCheckTest {
         LocalFunction local = BaseFunctions.of(MODEL, Quantization.INT4, note -> {});
         var function = (MarketFunction.Model) local.function();
         try (MarketModel model =
-                MarketModelLoader.open(function.manifest(), function.parameters(local.blobs()), local.blobs(), 1)) {
+                ModelLoader.cpu(1).sold(function.manifest(), function.parameters(local.blobs()), local.blobs())) {
             // The first piece warms up the JVM.
             for (int rows : List.of(2, 1, 16)) {
                 Bytes piece = piece(rows);

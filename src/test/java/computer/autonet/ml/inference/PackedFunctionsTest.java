@@ -71,7 +71,7 @@ class PackedFunctionsTest {
     }
 
     private static MarketModel open(ModelManifest manifest, BlobSource blobs) {
-        return MarketModelLoader.open(manifest, new MarketFunction.Model(manifest).parameters(blobs), blobs, 1);
+        return ModelLoader.cpu(1).sold(manifest, new MarketFunction.Model(manifest).parameters(blobs), blobs);
     }
 
     private static Bytes json(String text) {

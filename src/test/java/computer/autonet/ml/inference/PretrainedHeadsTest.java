@@ -57,7 +57,7 @@ class PretrainedHeadsTest {
     private MarketModel open(Path model, int threads) {
         LocalFunction local = function(model, EncoderUse.OWN_JOB);
         var sold = (MarketFunction.Model) MarketFunction.parse(local.function().toBytes());
-        return MarketModelLoader.open(sold.manifest(), sold.parameters(local.blobs()), local.blobs(), threads);
+        return ModelLoader.cpu(threads).sold(sold.manifest(), sold.parameters(local.blobs()), local.blobs());
     }
 
     private static List<Pieces.Row> answer(MarketModel model, List<Bytes> rows) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.model.llama.DecoderCheckpoint;
 import computer.autonet.ml.model.llama.LlamaDecoder;
 import computer.autonet.ml.weights.Safetensors;
@@ -43,7 +44,7 @@ class CheckpointLoadingTest {
     }
 
     private GeneratedText generate() {
-        try (TextGenerator generator = LanguageModels.open(load(), 1)) {
+        try (TextGenerator generator = ModelLoader.cpu(1).generator(load())) {
             return generator.generate(generator.encode("abc"), GenerationSettings.greedy(5));
         }
     }

@@ -9,6 +9,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.hub.PretrainedDecoder;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.language.GeneratedToken;
@@ -116,7 +117,7 @@ class LargeModelTest {
     }
 
     private static double loss(SavedModel model, List<int[]> windows) {
-        try (TextGenerator generator = LanguageModels.open(model, Cores.DEFAULT_THREADS, BlobOrigin.UNKNOWN)) {
+        try (TextGenerator generator = ModelLoader.cpu(Cores.DEFAULT_THREADS).generator(model, BlobOrigin.UNKNOWN)) {
             return -windows.stream()
                     .flatMap(window -> generator.score(window, 0, () -> false).stream())
                     .mapToDouble(GeneratedToken::logprob)

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.app.Main;
 import computer.autonet.ml.folder.ModelFolder;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GeneratedText;
 import computer.autonet.port.language.GenerationSettings;
@@ -79,7 +80,7 @@ class MergedSmolLmTest {
     }
 
     private static List<Reply> replies(SavedModel model) {
-        try (TextGenerator generator = LanguageModels.open(model, 1)) {
+        try (TextGenerator generator = ModelLoader.cpu(1).generator(model)) {
             return CHATS.stream()
                     .map(chat -> {
                         int[] prompt = generator.encodeChat(chat);

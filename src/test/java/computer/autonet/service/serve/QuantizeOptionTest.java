@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
 import computer.autonet.ml.inference.BaseFunctions;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.port.language.GeneratedText;
@@ -38,7 +39,7 @@ class QuantizeOptionTest {
 
     private static GeneratedText generate(Path model, Quantization quantization, long seed) {
         try (TextGenerator generator =
-                LanguageModels.open(quantization.apply(LanguageModels.load(model.toString(), note -> {})), 1)) {
+                ModelLoader.cpu(1).generator(quantization.apply(LanguageModels.load(model.toString(), note -> {})))) {
             return generator.generate(generator.encode("Hi"), new GenerationSettings(40, 1, 0.9, seed, List.of(), 0));
         }
     }
@@ -91,7 +92,7 @@ class QuantizeOptionTest {
 
     private static double[] scores(Path model, Quantization quantization) {
         try (TextGenerator generator =
-                LanguageModels.open(quantization.apply(LanguageModels.load(model.toString(), note -> {})), 1)) {
+                ModelLoader.cpu(1).generator(quantization.apply(LanguageModels.load(model.toString(), note -> {})))) {
             return generator.score(generator.encode("To be, or not to be"), 0, () -> false).stream()
                     .mapToDouble(GeneratedToken::logprob)
                     .toArray();

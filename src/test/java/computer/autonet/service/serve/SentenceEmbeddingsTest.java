@@ -11,7 +11,7 @@ import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.MarketJson;
-import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.training.Quantization;
@@ -44,7 +44,7 @@ class SentenceEmbeddingsTest {
     Path folder;
 
     private static List<float[]> embed(Path model, String... texts) {
-        try (ServedModel served = new ServedModelLoader(2, Quantization.NONE, new ServedTexts(true, false), note -> {})
+        try (ServedModel served = new ServedModels(ModelLoader.cpu(2), Quantization.NONE, new ServedTexts(true, false), note -> {})
                 .local("m", model.toString())) {
             return served.embeddings()
                     .orElseThrow()
@@ -97,7 +97,7 @@ class SentenceEmbeddingsTest {
         var local = BaseFunctions.of(encoder.toString(), note -> {});
         var function = (MarketFunction.Model) local.function();
         try (var sold =
-                MarketModelLoader.open(function.manifest(), function.parameters(local.blobs()), local.blobs(), 1)) {
+                ModelLoader.cpu(1).sold(function.manifest(), function.parameters(local.blobs()), local.blobs())) {
             var request = MarketJson.object().put("embed", true).putPOJO("texts", List.of(start + "good"));
             JsonNode answer = MarketJson.read(
                     sold.answer(MarketJson.write(request), 1, () -> false).bytes());

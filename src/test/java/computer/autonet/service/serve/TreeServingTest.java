@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.BlobSource;
@@ -89,7 +90,7 @@ class TreeServingTest {
 
         assertThatThrownBy(() -> ModelFolder.read(folder))
                 .hasMessageContainingAll("MODEL_MALFORMED", "model.safetensors", defect);
-        assertThatThrownBy(() -> new ServedModelLoader(1, Quantization.NONE, ServedTexts.DEFAULTS, line -> {})
+        assertThatThrownBy(() -> new ServedModels(ModelLoader.cpu(1), Quantization.NONE, ServedTexts.DEFAULTS, line -> {})
                         .open("trees", damaged))
                 .hasMessageContaining(defect);
         assertThatThrownBy(() -> provide(damaged)).hasMessageContaining(defect);

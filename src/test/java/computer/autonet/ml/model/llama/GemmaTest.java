@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.folder.MergedFolder;
 import computer.autonet.ml.folder.ModelFolder;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.RandomExamples;
@@ -97,7 +98,7 @@ class GemmaTest {
 
     @Test
     void aChatAndATextHaveOneStartToken() {
-        try (TextGenerator generator = LanguageModels.open(load(), 1)) {
+        try (TextGenerator generator = ModelLoader.cpu(1).generator(load())) {
             int[] chat = generator.encodeChat(List.of(new ChatTurn("user", "Größe 42")));
             assertThat(chat).startsWith(256, 258).containsOnlyOnce(256, 259);
             assertThat(generator.decode(chat)).isEqualTo("user\nGröße 42\nmodel\n");

@@ -3,6 +3,7 @@ package computer.autonet.ml.model.llama;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.port.language.GeneratedToken;
@@ -49,7 +50,7 @@ class PackedFormTest {
     }
 
     private static List<GeneratedToken> scores(SavedModel model) {
-        try (TextGenerator generator = LanguageModels.open(model, 1, BlobOrigin.UNKNOWN)) {
+        try (TextGenerator generator = ModelLoader.cpu(1).generator(model, BlobOrigin.UNKNOWN)) {
             return generator.score(generator.encode("To be, or not"), 2, () -> false);
         }
     }

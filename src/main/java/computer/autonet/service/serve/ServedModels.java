@@ -6,13 +6,11 @@ import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.inference.EmbeddingDefaults;
 import computer.autonet.ml.inference.EmbeddingNotes;
 import computer.autonet.ml.inference.EncoderUse;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.inference.PretrainedHeads;
 import computer.autonet.ml.language.LanguageModels;
-import computer.autonet.ml.model.bert.QuantizedEncoders;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import computer.autonet.ml.model.bert.SentenceSettings;
-import computer.autonet.ml.model.bert.TextHeadModel;
-import computer.autonet.ml.model.vision.ImageHeadModel;
 import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.market.PretrainedHead;
@@ -33,10 +31,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Opens models that run in this process. One that cannot have the quantization is refused. */
-public record ServedModelLoader(int threads, Quantization quantization, ServedTexts texts, Consumer<String> progress) {
-    /** The loader for one of a server's sources. If any of them is a language model, only those are quantized. */
-    public ServedModelLoader among(List<String> sources, String source) {
+/** Finds the models that a server runs in this process, and gives each its endpoints. One that cannot have the quantization is refused. */
+public record ServedModels(ModelLoader loader, Quantization quantization, ServedTexts texts, Consumer<String> progress) {
+    /** The settings for one of a server's sources. If any of them is a language model, only those are quantized. */
+    public ServedModels among(List<String> sources, String source) {
         if (quantization == Quantization.NONE
                 || sources.size() == 1
                 || generatesText(source)
@@ -45,7 +43,7 @@ public record ServedModelLoader(int threads, Quantization quantization, ServedTe
         }
         progress.accept(
                 "note: " + source + " stays exact, because beside a language model --quantize applies only to that");
-        return new ServedModelLoader(threads, Quantization.NONE, texts, progress);
+        return new ServedModels(loader, Quantization.NONE, texts, progress);
     }
 
     private boolean generatesText(String source) {
@@ -86,7 +84,7 @@ public record ServedModelLoader(int threads, Quantization quantization, ServedTe
     }
 
     private ServedModel images(String name, SavedModel saved) {
-        var model = new ImageHeadModel(saved.manifest(), saved.frozen(), threads);
+        var model = loader.imageHead(saved);
         return ServedModel.of(
                 name, PredictionModel.of(new Predictor(saved.manifest(), saved.preprocessing(), inputs -> {
                     synchronized (model) {
@@ -96,7 +94,7 @@ public record ServedModelLoader(int threads, Quantization quantization, ServedTe
     }
 
     private ServedModel embeddings(String name, PretrainedModel pretrained) {
-        SentenceEncoder encoder = SentenceEncoder.pretrained(pretrained.folder(), quantization, threads);
+        SentenceEncoder encoder = loader.sentenceEncoder(pretrained.folder(), quantization);
         SentenceSettings declared = SentenceSettings.read(pretrained.folder());
         boolean normalizes = EmbeddingNotes.normalizes(declared, EncoderUse.OWN_JOB);
         EmbeddingNotes.forServer(declared).forEach(progress);
@@ -110,7 +108,7 @@ public record ServedModelLoader(int threads, Quantization quantization, ServedTe
 
     /** The encoder under the head embeds as well. */
     private ServedModel withHead(String name, SavedModel saved, PretrainedModel pretrained) {
-        var model = new TextHeadModel(saved.manifest(), saved.frozen(), threads);
+        var model = loader.textHead(saved);
         Optional<ServedTextHead> head = PretrainedHead.of(saved.manifest())
                 .filter(PretrainedHead.SEQUENCE::equals)
                 .map(kind -> new ServedTextHead(saved, model, texts));
@@ -157,9 +155,9 @@ public record ServedModelLoader(int threads, Quantization quantization, ServedTe
     private ServedModel open(String name, SavedModel saved, TrainingColumns training) {
         if (LanguageModels.generatesText(saved.manifest())) {
             return ServedModel.of(
-                    name, new LocalCompletionModel(LanguageModels.open(quantization.apply(saved), threads)));
+                    name, new LocalCompletionModel(loader.generator(quantization.apply(saved))));
         }
-        TrainableModel model = QuantizedEncoders.open(quantization.apply(saved), threads);
+        TrainableModel model = loader.predictor(quantization.apply(saved));
         float[] parameters = saved.parameters().toArray();
         PredictionModel predictions =
                 PredictionModel.of(new Predictor(saved.manifest(), saved.preprocessing(), training, inputs -> {
@@ -167,7 +165,7 @@ public record ServedModelLoader(int threads, Quantization quantization, ServedTe
                         return model.predict(parameters, inputs);
                     }
                 }));
-        Optional<EmbeddingModel> embeddings = SentenceEncoder.of(model, parameters, threads)
+        Optional<EmbeddingModel> embeddings = SentenceEncoder.of(model, parameters, loader.threads())
                 .filter(encoder -> saved.preprocessing().containsKey(ModelHub.TOKENIZER))
                 .map(encoder -> new LocalEmbeddingModel(encoder, saved.preprocessing(), model, true, texts));
         return new ServedModel(name, Optional.empty(), embeddings, Optional.of(predictions));

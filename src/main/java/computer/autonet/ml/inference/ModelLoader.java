@@ -1,0 +1,92 @@
+package computer.autonet.ml.inference;
+
+import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.model.bert.QuantizedEncoders;
+import computer.autonet.ml.model.bert.SentenceEncoder;
+import computer.autonet.ml.model.bert.TextHeadModel;
+import computer.autonet.ml.model.vision.ImageHeadModel;
+import computer.autonet.ml.tensor.Backend;
+import computer.autonet.ml.training.ComputeEngine;
+import computer.autonet.port.language.TextGenerator;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.market.PretrainedHead;
+import computer.autonet.port.training.BlobOrigin;
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Quantization;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.TrainableModel;
+import computer.autonet.protocol.learning.Parameters;
+import java.nio.file.Path;
+
+/**
+ * Opens saved models for inference: for a file, a server, a judge or a market. A model gets the quantization of its manifest, and one
+ * that cannot run on the back end is refused. Only the CPU gives the same bits on every machine.
+ *
+ * @param threads for the work that stays on this machine's processors
+ */
+public record ModelLoader(Backend backend, int threads) {
+    public static ModelLoader cpu(int threads) {
+        return new ModelLoader(Backend.cpu(threads), threads);
+    }
+
+    /** Throws MODEL_UNSUPPORTED unless the model {@link LanguageModels#generatesText}. */
+    public TextGenerator generator(SavedModel model) {
+        return generator(model, BlobOrigin.LOCAL);
+    }
+
+    /** For a model that someone else may have chosen. */
+    public TextGenerator generator(SavedModel model, BlobOrigin origin) {
+        return LanguageModels.open(model, backend, threads, origin);
+    }
+
+    /** A trained model that does not generate text. It serves one thread at a time. */
+    public TrainableModel predictor(SavedModel model) {
+        return ComputeEngine.place(QuantizedEncoders.open(model, threads), backend);
+    }
+
+    /** A pretrained text encoder with its own head. */
+    public TextHeadModel textHead(SavedModel model) {
+        ComputeEngine.requireCpu(backend);
+        return new TextHeadModel(model.manifest(), model.frozen(), threads);
+    }
+
+    /** A pretrained image classifier. */
+    public ImageHeadModel imageHead(SavedModel model) {
+        ComputeEngine.requireCpu(backend);
+        return new ImageHeadModel(model.manifest(), model.frozen(), threads);
+    }
+
+    /** The encoder in a Hugging Face folder. */
+    public SentenceEncoder sentenceEncoder(Path folder, Quantization quantization) {
+        ComputeEngine.requireCpu(backend);
+        return SentenceEncoder.pretrained(folder, quantization, threads);
+    }
+
+    /** A model of any family on this machine, as the function that a market sells. */
+    public MarketModel sold(SavedModel model) {
+        return sold(model, BlobOrigin.LOCAL);
+    }
+
+    /** The same for a published model, whose files come from {@code blobs}. */
+    public MarketModel sold(ModelManifest manifest, Parameters parameters, BlobSource blobs) {
+        return sold(download(manifest, parameters, blobs), blobs.origin());
+    }
+
+    private MarketModel sold(SavedModel model, BlobOrigin origin) {
+        if (LanguageModels.generatesText(model.manifest())) {
+            return MarketGenerator.open(model, this, origin);
+        }
+        return PretrainedHead.of(model.manifest())
+                .map(head -> HeadPieces.open(head, model, this))
+                .orElseGet(() -> new MarketPredictor(model, this));
+    }
+
+    static SavedModel download(ModelManifest manifest, Parameters parameters, BlobSource blobs) {
+        return new SavedModel(
+                manifest,
+                blobs.stream(manifest.frozen()).toCompletableFuture().join(),
+                blobs.readAll(manifest.preprocessing()).toCompletableFuture().join(),
+                parameters);
+    }
+}
