@@ -1,22 +1,32 @@
 package computer.autonet.api;
 
+import computer.autonet.api.report.JobReports;
+import computer.autonet.base.Amount;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.service.batch.BatchOrder;
 import computer.autonet.service.batch.BatchPurchase;
 import computer.autonet.service.batch.FileInference;
 import computer.autonet.service.batch.FileRequest;
+import computer.autonet.service.batch.JobForecast;
 import computer.autonet.service.batch.JobModel;
 import computer.autonet.service.batch.JobModels;
+import computer.autonet.service.batch.JobResult;
+import computer.autonet.service.batch.PurchaseSummary;
 import computer.autonet.service.predict.PredictionOutput;
 import computer.autonet.support.Notice;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.output.Report;
+import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/** One batch job, on this machine or on a network. Its methods return the JSON result. */
+/** One batch job, on this machine or on a network.  */
 final class InferCall {
     private final InferOptions options;
     private final InferOptions.Values values;
@@ -42,8 +52,59 @@ final class InferCall {
                 values.encoder);
     }
 
+    InferResult predict() {
+        return result(computed());
+    }
+
+    InferResult buy() {
+        return result(onNetwork((job, purchase) -> job.buy(purchase, result -> true)));
+    }
+
+    InferEstimate estimate() {
+        JobForecast forecast = onNetwork((job, purchase) -> job.estimate(purchase, values.machines));
+        JobForecast.Comparison compared = forecast.comparison();
+        return new InferEstimate(
+                Duration.ofSeconds(compared.localSeconds()),
+                Duration.ofSeconds(compared.networkSeconds()),
+                tokens(compared.cost()),
+                compared.localIsSooner(),
+                JobReports.of(forecast, true).json());
+    }
+
+    private static InferResult result(JobResult job) {
+        PurchaseSummary bought = job.purchase().orElse(PurchaseSummary.NOTHING);
+        return new InferResult(
+                job.output().inputs(),
+                job.output().failed(),
+                tokens(bought.cost()),
+                bought.assurance(),
+                JobReports.of(job).json());
+    }
+
+    private static BigDecimal tokens(Amount amount) {
+        return new BigDecimal(amount.toString());
+    }
+
     String runHere() {
-        return call.run(() -> {
+        return predict().json();
+    }
+
+    String run(BiFunction<FileInference, BatchPurchase, Object> work) {
+        Object result = onNetwork(work);
+        return (result instanceof JobResult job ? JobReports.of(job) : JobReports.of((JobForecast) result, true)).json();
+    }
+
+    private <T> T guarded(Callable<T> work) {
+        var result = new AtomicReference<T>();
+        var unused = call.run(() -> {
+            result.set(work.call());
+            return new Report();
+        });
+        return Objects.requireNonNull(result.get());
+    }
+
+    private JobResult computed() {
+        return guarded(() -> {
             InferOptions.require(values.model.isPresent(), "the options are incomplete", "give model");
             FileRequest request = request();
             JobModel model = JobModel.local(
@@ -57,8 +118,8 @@ final class InferCall {
     }
 
     /** Connects to the network for one purchase or estimate. */
-    String run(BiFunction<FileInference, BatchPurchase, Report> work) {
-        return call.run(() -> {
+    private <T> T onNetwork(BiFunction<FileInference, BatchPurchase, T> work) {
+ return guarded(() -> {
             InferOptions.require(
                     values.gateway.isPresent()
                             && values.buyer.isPresent()

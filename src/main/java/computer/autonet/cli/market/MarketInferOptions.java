@@ -3,8 +3,8 @@ package computer.autonet.cli.market;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.api.report.JobReports;
 import computer.autonet.base.Bytes;
-import computer.autonet.cli.project.BuiltInPredictions;
 import computer.autonet.cli.project.InferenceSource;
 import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.inference.MarketJson;
@@ -17,7 +17,6 @@ import computer.autonet.service.batch.FileInference;
 import computer.autonet.service.batch.FileRequest;
 import computer.autonet.service.batch.JobModel;
 import computer.autonet.service.batch.JobModels;
-import computer.autonet.service.predict.Samples;
 import computer.autonet.support.Cores;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
@@ -26,7 +25,6 @@ import computer.autonet.terminal.Session;
 import computer.autonet.terminal.TextFile;
 import computer.autonet.terminal.Topic;
 import computer.autonet.terminal.output.OutputOptions;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -230,36 +228,21 @@ public final class MarketInferOptions implements InferenceSource {
                 ? Path.of("--input")
                 : caller.map(own -> own.path(call.input())).orElseGet(() -> Path.of(call.input()));
         FileRequest request = text.request(
-                        call.options(), input, output.json(), buyer.keepGoing, Optional.of(builtIn(call.builtIn())))
+                        call.options(), input, output.json(), buyer.keepGoing, Optional.of(call.builtIn()::read))
                 .withEncoder(encoder.settings());
         var inference = new FileInference(found, request, purchase.progress());
         if (estimate) {
-            output.print(
-                    inference.estimate(purchase, machines == null ? OptionalInt.empty() : OptionalInt.of(machines)));
+            OptionalInt assumed = machines == null ? OptionalInt.empty() : OptionalInt.of(machines);
+            output.print(JobReports.of(inference.estimate(purchase, assumed), output.json()));
             return;
         }
-        inference.buy(purchase, report -> {
-            output.print(report, request.output().out());
+        inference.buy(purchase, result -> {
+ output.print(JobReports.of(result), request.output().out());
             return !output.unread();
         });
     }
 
-    private static FileRequest.BuiltIn builtIn(BuiltInPredictions predictions) {
-        return new FileRequest.BuiltIn() {
-            @Override
-            public Samples read(ModelSpec network) {
-                return predictions.read(network);
-            }
-
-            @Override
-            public void show(Samples samples, List<float[]> probabilities, Report report) {
-                predictions.addTo(
-                        report,
-                        samples,
-                        probabilities.stream().map(BuiltInPredictions::of).toList());
-            }
-        };
-    }
+    
 
     private JsonNode request() {
         if (requestFile == null) {

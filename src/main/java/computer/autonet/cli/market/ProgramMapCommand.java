@@ -1,5 +1,6 @@
 package computer.autonet.cli.market;
 
+import computer.autonet.api.report.JobReports;
 import computer.autonet.cli.program.FunctionFile;
 import computer.autonet.port.environment.EnvironmentProgram;
 import computer.autonet.port.market.MarketFunction;
@@ -13,7 +14,6 @@ import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.output.OutputOptions;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,7 +106,7 @@ public final class ProgramMapCommand implements Callable<Integer> {
                 : Optional.of(batch.order(context, gateway, BatchOrder.Consent.ofProgram(publishProgram)));
         try (var map = new ProgramMap(program, (int) gas, batch.keepGoing)) {
             map.read(inputFile(), output::progress);
-            output.print(order.isEmpty() ? map.compute(out) : buy(map, order.get()), out);
+            output.print(JobReports.of(order.isEmpty() ? map.compute(out) : buy(map, order.get()), out), out);
         }
         return 0;
     }
@@ -123,7 +123,7 @@ public final class ProgramMapCommand implements Callable<Integer> {
                 List.of());
     }
 
-    private Report buy(ProgramMap map, BatchOrder order) {
+    private ProgramMap.Mapped buy(ProgramMap map, BatchOrder order) {
         try (Session session = gateway.open(context.connector())) {
             return map.buy(new BatchPurchase(session, order, cache.settings(), output::progress), out);
         }

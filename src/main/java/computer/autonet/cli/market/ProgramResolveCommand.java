@@ -1,6 +1,7 @@
 package computer.autonet.cli.market;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.api.report.JobReports;
 import computer.autonet.base.Hash;
 import computer.autonet.cli.program.MessageOptions;
 import computer.autonet.cli.program.RemoteProgram;
@@ -97,7 +98,7 @@ public final class ProgramResolveCommand implements Callable<Integer> {
             Optional<Boolean> agrees =
                     recorded.map(reply -> reply.equals(result.path("reply").asText())
                             && (message + 1 < state.answered() || root.equals(state.root())));
-            output.print(resolved.purchase()
+            output.print(JobReports.of(resolved.purchase())
                     .with("number", message)
                     .with("computed from", resolved.snapshot())
                     .with("gas", result.path("gas").asLong())

@@ -1,5 +1,6 @@
 package computer.autonet.cli.project;
 
+import computer.autonet.api.report.PredictionReports;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelSpec;
@@ -100,7 +101,7 @@ public final class InferCommand implements Callable<Integer> {
             options.run(remote.predictor(manifest), Path.of(input), report, output);
         } else {
             Samples samples = builtIn().read((ModelSpec) definition);
-            output.print(builtIn().addTo(report, samples, remote.predict(samples)));
+            output.print(PredictionReports.add(report, samples, remote.predict(samples), options.output(output.json())));
         }
     }
 

@@ -1,5 +1,6 @@
 package computer.autonet.cli.project;
 
+import computer.autonet.api.report.PredictionReports;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.service.predict.PredictionOutput;
 import computer.autonet.service.predict.PredictionOutput.ResultSource;
@@ -102,7 +103,7 @@ public final class PredictionOptions {
         return new PredictionOutput(Optional.ofNullable(out), probabilities, json, false);
     }
 
-    void run(Predictor model, Path input, Report report, OutputOptions output) {
+    public void run(Predictor model, Path input, Report report, OutputOptions output) {
         run(
                 Shape.of(model),
                 (progress, results) -> model.predict(file(input), progress, results),
@@ -113,7 +114,8 @@ public final class PredictionOptions {
 
     /** Predicts every input, adds the results to {@code report} and prints it. */
     public void run(Shape model, ResultSource source, Path input, Report report, OutputOptions output) {
-        output(output.json()).deliver(model, file(input), report, output::progress, source);
-        output.print(report, Optional.ofNullable(out));
+        PredictionOutput destination = output(output.json());
+        PredictionOutput.Delivered delivered = destination.deliver(model, file(input), output::progress, source);
+        output.print(PredictionReports.add(report, delivered, destination), destination.out());
     }
 }

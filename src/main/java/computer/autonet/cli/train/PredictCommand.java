@@ -4,6 +4,8 @@ import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
 import computer.autonet.api.Prediction;
 import computer.autonet.api.Progress;
+import computer.autonet.api.report.JobReports;
+import computer.autonet.api.report.PredictionReports;
 import computer.autonet.base.Hash;
 import computer.autonet.cli.market.CacheFlags;
 import computer.autonet.cli.market.EncoderFlags;
@@ -17,7 +19,9 @@ import computer.autonet.service.batch.CacheSettings;
 import computer.autonet.service.batch.FileInference;
 import computer.autonet.service.batch.FileRequest;
 import computer.autonet.service.batch.JobModel;
+import computer.autonet.service.batch.JobResult;
 import computer.autonet.service.predict.PredictionOutput;
+import computer.autonet.service.predict.PredictionTable;
 import computer.autonet.support.Activity;
 import computer.autonet.support.Cores;
 import computer.autonet.support.ProgressScope;
@@ -227,14 +231,10 @@ public final class PredictCommand implements Callable<Integer> {
                 .withEncoder(encoder.settings());
         JobModel model = JobModel.local(
                 folder, prompting.settings.quantization(), request.use(), Cores.DEFAULT_THREADS, output::progress);
-        var job = new FileInference(model, request, output::progress);
+        JobResult result = new FileInference(model, request, output::progress).runHere(cache.settings());
         Report report = withShape
-                ? job.runHere(
-                        cache.settings(),
-                        new Report()
-                                .with("model", model.id())
-                                .with("shape", model.definition().toString()))
-                : job.runHere(cache.settings());
+                ? JobReports.add(JobReports.of(model).with("shape", model.definition().toString()), result)
+                : JobReports.of(result);
         output.print(report, request.output().out());
     }
 
@@ -256,7 +256,8 @@ public final class PredictCommand implements Callable<Integer> {
         if (!details.anyGiven() && !shape.tags()) {
             return Optional.empty();
         }
-        return Optional.of(PredictionOutput.jsonRows(shape).compose(each -> details.row(shape, each)));
+        var table = new PredictionTable(shape, false, false, note -> {});
+        return Optional.of(each -> PredictionReports.row(shape, table.addJson(details.row(shape, each))).json());
     }
 
     private static PredictionOutput.Shape shape(Model model) {

@@ -1,6 +1,5 @@
 package computer.autonet.service.batch;
 
-import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.market.MarketClient;
@@ -14,7 +13,7 @@ import computer.autonet.engine.batch.RowPlan;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.support.Interruptibly;
-import computer.autonet.terminal.output.Report;
+import computer.autonet.support.Plural;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Objects;
@@ -48,10 +47,10 @@ final class BatchJob implements AutoCloseable {
         sampled = !order.consent().sameAnswer();
     }
 
-    /** Buys what the cache and the journal lack, and describes the purchase in {@code report}, which lists more requests in JSON. */
-    Iterator<RowResult> run(SoldWork work, RowSpool rows, Optional<RowIdentity> reuse, Report report, boolean json) {
+    /** Buys what the cache and the journal lack, and returns the results of all rows. */
+    Iterator<RowResult> run(SoldWork work, RowSpool rows, Optional<RowIdentity> reuse) {
         if (rows.count() == 0) {
-            report.with("cost", Amount.ZERO).with("checked", 0);
+            
             return Collections.emptyIterator();
         }
         var markets = new JobMarkets(purchase.session(), order, work);
@@ -69,11 +68,16 @@ final class BatchJob implements AutoCloseable {
                 throw plan().original(e);
             }
         } while (plan().isTainted());
-        BatchJournal journal = folder.journal();
-        new PurchaseReport(journal, order.share(), plan().reused())
-                .addTo(report.with("market", tab.market().map(MarketClient::id)), policy.maxListedRequests(json));
-        RowReuse.addTo(report, plan());
-        return plan().results(journal.results());
+        return plan().results(folder.journal().results());
+    }
+
+    /** After {@link #run}. It lists more requests for JSON. */
+    PurchaseSummary summary(boolean json) {
+        if (tab == null || folder == null) {
+            return PurchaseSummary.NOTHING;
+        }
+        return new PurchaseTally(folder.journal(), order.share(), RowReuse.of(plan()))
+                .summarize(tab.market().map(MarketClient::id), tab.policy().maxListedRequests(json));
     }
 
     /** BATCH-07: it depends on all rows, and not on what the cache has, so the same command always finds its journal. */
@@ -151,12 +155,12 @@ final class BatchJob implements AutoCloseable {
                         && (tab.mayHaveTab() || !journal.banned().isEmpty()));
         own.close(delivered || !(needed || remembered));
         if (needed) {
-            progress.accept("the journal has " + Report.count(journal.rows(), "row")
+            progress.accept("the journal has " + Plural.count(journal.rows(), "row")
                     + "; the same command continues, and does not pay for them again");
         }
         if (needed && !journal.unresolved().isEmpty()) {
             progress.accept("note: only the same input collects the answers to "
-                    + Report.count(journal.unresolved().size(), "open request")
+                    + Plural.count(journal.unresolved().size(), "open request")
                     + "; a changed file buys those rows again");
         }
     }

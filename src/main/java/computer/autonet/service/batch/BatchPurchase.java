@@ -19,18 +19,28 @@ public record BatchPurchase(Session session, BatchOrder order, CacheSettings cac
     }
 
     /** Returns the cost and the checks. The journal is deleted once {@code delivery} has returned, and no answer is kept. */
+    public PurchaseSummary buyRows(SoldWork work, RowSpool rows, Consumer<BatchResults> delivery) {
+        return buyRows(work, rows, Optional.empty(), delivery);
+    }
+
+    /** As {@link #buyRows}. */
     public Report buy(SoldWork work, RowSpool rows, Consumer<BatchResults> delivery) {
-        return buy(work, rows, Optional.empty(), delivery);
+        PurchaseSummary bought = buyRows(work, rows, delivery);
+        return new Report()
+                .with("market", bought.market())
+                .with("cost", bought.cost())
+                .with("repeated", bought.repeated())
+                .with("assurance", bought.assurance());
     }
 
     /** With {@code reuse}, answers also come from the cache and go to it. */
-    Report buy(SoldWork work, RowSpool rows, Optional<RowIdentity> reuse, Consumer<BatchResults> delivery) {
+    PurchaseSummary buyRows(SoldWork work, RowSpool rows, Optional<RowIdentity> reuse, Consumer<BatchResults> delivery) {
         try (var job = new BatchJob(this)) {
-            var report = new Report();
-            var results = job.run(work, rows, reuse, report, false);
+            var results = job.run(work, rows, reuse);
+ PurchaseSummary summary = job.summary(false);
             delivery.accept(new BatchResults(rows, results, job.checkedRows()));
             job.delivered();
-            return report;
+            return summary;
         }
     }
 

@@ -8,7 +8,6 @@ import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.service.predict.RemoteModel;
 import computer.autonet.service.predict.Samples;
-import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -16,10 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Classifies images with a built-in network. */
-record BuiltInTask(ModelSpec model, FileRequest.BuiltIn front, Samples samples) implements FileTask {
-    BuiltInTask(ModelSpec model, FileRequest.BuiltIn front) {
-        this(model, front, front.read(model));
-    }
+record BuiltInTask(ModelSpec model, Samples samples) implements FileTask {
 
     @Override
     public PieceFormat format() {
@@ -32,8 +28,8 @@ record BuiltInTask(ModelSpec model, FileRequest.BuiltIn front, Samples samples) 
     }
 
     @Override
-    public void write(InputLines lines, Supplier<Iterator<RowResult>> results, Report report) {
-        front.show(samples, probabilities(results.get()), report);
+    public JobOutput write(InputLines lines, Supplier<Iterator<RowResult>> results) {
+        return new JobOutput.BuiltIn(samples, probabilities(results.get()));
     }
 
     @Override

@@ -22,7 +22,6 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.service.output.ResultColumn;
 import computer.autonet.service.serve.EmbeddingRequest;
 import computer.autonet.support.Cores;
-import computer.autonet.terminal.output.Report;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -176,18 +175,13 @@ final class EmbeddingTask implements FileTask, ResultLayout {
     }
 
     @Override
-    public void write(InputLines lines, Supplier<Iterator<RowResult>> results, Report report) {
+    public JobOutput write(InputLines lines, Supplier<Iterator<RowResult>> results) {
         if (batchLines) {
-            ResultTable.writeJsonLines(
-                    request,
-                    lines,
-                    results,
-                    report,
+            return ResultTable.writeJsonLines(request, lines, results,
                     (line, outputs) ->
                             BatchLines.response(line, outputs, (asked, body) -> answer(asked, outputs, body)));
-        } else {
-            table.write(lines, results, report);
         }
+ return table.write(lines, results);
     }
 
     private void answer(BatchLines.Request line, List<Bytes> outputs, ObjectNode body) {

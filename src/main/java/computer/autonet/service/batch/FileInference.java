@@ -12,9 +12,9 @@ import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.support.Notice;
+import computer.autonet.support.Plural;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ public final class FileInference {
         this.progress = progress;
     }
 
-    /** Prints a line about the input or the output, and keeps it for the report if it is a note or a warning. */
+    /** Prints a line about the input or the output, and keeps it for the result if it is a note or a warning. */
     private void note(String line) {
         progress.accept(line);
         Notice.in(line)
@@ -59,16 +59,8 @@ public final class FileInference {
                 .ifPresent(notice -> warnings.add(notice.message()));
     }
 
-    public Report runHere() {
-        return runHere(CacheSettings.DEFAULTS);
-    }
-
-    public Report runHere(CacheSettings cache) {
-        return runHere(cache, model.report());
-    }
-
-    /** Adds the result to {@code report}, which describes the model. A run that is killed continues from the cache. */
-    public Report runHere(CacheSettings settings, Report report) {
+    /** Computes the rows in pieces, as a market does. A run that is killed continues from the cache. */
+    public JobResult runHere(CacheSettings settings) {
         FileTask task = request.task(model, this::note);
         try (var rows = new RowSpool();
                 var lines = new InputLines()) {
@@ -83,14 +75,10 @@ public final class FileInference {
                     var plan = new RowPlan(rows, cache);
                     var local = new LocalPieces(plan.wanted(), task.format(), answering.local())) {
                 RowReuse.describe(plan, rows, cache).ifPresent(progress);
-                write(
-                        task,
-                        rows,
-                        lines,
-                        "predicting",
-                        () -> plan.results(local.results(LOCAL_PIECE_ROWS, cache)),
-                        report);
-                return summarize(RowReuse.addTo(report, plan), counts, lines);
+                JobOutput output =
+                        write(task, rows, lines, "predicting", () -> plan.results(local.results(LOCAL_PIECE_ROWS, cache)));
+                return new JobResult(
+                        model, request.output(), output, findings(counts, lines), RowReuse.of(plan), Optional.empty());
             }
         }
     }
@@ -98,11 +86,10 @@ public final class FileInference {
     /**
      * CLI-15: buys the results, once the whole input has passed its checks.
      *
-     * @param delivery shows the report, and returns whether the user has it; if not, the journal remains
+     * @param delivery shows the result, and returns whether the user has it; if not, the journal remains
      */
-    public Report buy(BatchPurchase purchase, Predicate<Report> delivery) {
+    public JobResult buy(BatchPurchase purchase, Predicate<JobResult> delivery) {
         FileTask task = task(purchase);
-        Report report = model.report();
         try (var rows = new RowSpool();
                 var lines = new InputLines()) {
             InputCounts counts = read(task, rows, lines);
@@ -119,13 +106,15 @@ public final class FileInference {
                 Supplier<Iterator<RowResult>> results = () -> job.run(
                         answering.work(task.format()),
                         rows,
-                        RowIdentities.ofPurchase(model),
-                        report,
-                        request.output().json());
-                boolean delivered = false;
+                        RowIdentities.ofPurchase(model));
+ boolean delivered = false;
+ JobResult result;
                 try {
-                    write(task, rows, lines, "writing", results, report);
-                    delivered = delivery.test(summarize(report, counts, lines));
+                    JobOutput output = write(task, rows, lines, "writing", results);
+                    PurchaseSummary bought = job.summary(request.output().json());
+                    result = new JobResult(
+                            model, request.output(), output, findings(counts, lines), bought.reuse(), Optional.of(bought));
+                    delivered = delivery.test(result);
                 } finally {
                     if (!delivered) {
                         backUp(task, lines, job.resultsToBackUp());
@@ -134,10 +123,10 @@ public final class FileInference {
                 job.requireNoFault();
                 if (delivered) {
                     job.delivered();
-                }
-            }
-        }
-        return report;
+ }
+ return result;
+ }
+ }
     }
 
     /** BATCH-07: a changed default does not make anybody pay twice. */
@@ -160,14 +149,14 @@ public final class FileInference {
         }
     }
 
-    private Report resume(FileTask.Earlier earlier, BatchPurchase purchase, Predicate<Report> delivery) {
+    private JobResult resume(FileTask.Earlier earlier, BatchPurchase purchase, Predicate<JobResult> delivery) {
         var job = new FileInference(earlier.model(), earlier.request(), progress);
         job.note("note: an earlier release began this job " + earlier.difference() + ", and it continues like that");
         return job.buy(purchase, delivery);
     }
 
     /** Compares a purchase with a run here. It creates, uploads and pays nothing. */
-    public Report estimate(BatchPurchase purchase, OptionalInt machines) {
+    public JobForecast estimate(BatchPurchase purchase, OptionalInt machines) {
         FileTask task = task(purchase);
         try (var rows = new RowSpool();
                 var lines = new InputLines()) {
@@ -182,9 +171,9 @@ public final class FileInference {
                         markets.work(), rows, start, purchase.order().pieceMillis());
                 double units = (double) rows.units(rows.all());
                 long wanted = plan.wanted().units(plan.wanted().all());
-                Report report = RowReuse.addTo(model.report().with("inputs", lines.count()), plan);
-                return JobEstimate.of(markets, all.scaled(wanted / units), machines)
-                        .addTo(summarize(report, counts, lines), all.scaled((wanted + plan.reusedUnits()) / units));
+                JobForecast.Comparison comparison = JobEstimate.of(markets, all.scaled(wanted / units), machines)
+                        .compare(all.scaled((wanted + plan.reusedUnits()) / units));
+                return new JobForecast(model, lines.count(), findings(counts, lines), RowReuse.of(plan), comparison);
             }
         }
     }
@@ -211,16 +200,15 @@ public final class FileInference {
         return counts;
     }
 
-    private void write(
+    private JobOutput write(
             FileTask task,
             RowSpool rows,
             InputLines lines,
             String activity,
-            Supplier<Iterator<RowResult>> source,
-            Report report) {
+            Supplier<Iterator<RowResult>> source) {
         List<ProgressMeter> meters = new ArrayList<>();
         try {
-            task.write(
+ return task.write(
                     lines,
                     () -> {
                         Iterator<RowResult> results = source.get();
@@ -238,25 +226,18 @@ public final class FileInference {
                                     return result;
                                 })
                                 .iterator();
-                    },
-                    report);
+ });
         } catch (RowFailedException e) {
             throw badRow(request, lines.locate(e.row()), e.reason());
         } finally {
             meters.forEach(ProgressMeter::close);
         }
-        if (request.keepGoing() && !report.has("failed")) {
-            report.with("failed", lines.failed());
-        }
+        
     }
 
-    private Report summarize(Report report, InputCounts counts, InputLines lines) {
+    private InputFindings findings(InputCounts counts, InputLines lines) {
         counts.warn(lines.count(), this::note);
-        counts.addTo(report);
-        if (request.output().json() && !warnings.isEmpty()) {
-            report.with("warnings", (Object) List.copyOf(warnings));
-        }
-        return report;
+        return counts.findings(List.copyOf(warnings));
     }
 
     static CliException badRow(FileRequest request, String place, CodedException error) {
@@ -287,7 +268,7 @@ public final class FileInference {
             if (count.get() == 0) {
                 Files.delete(file);
             } else {
-                progress.accept("saved " + Report.count(count.get(), "paid answer") + " in " + file);
+                progress.accept("saved " + Plural.count(count.get(), "paid answer") + " in " + file);
             }
         } catch (IOException | CodedException e) {
             progress.accept("warning: the answers so far were not saved as CSV: " + IoFailure.reason(e));

@@ -8,7 +8,6 @@ import computer.autonet.port.training.ModelSpec;
 import computer.autonet.service.predict.PredictionOutput;
 import computer.autonet.service.predict.Samples;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.output.Report;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,7 +16,7 @@ import java.util.function.Consumer;
  * What to compute for a file, and where the result goes.
  *
  * @param embed whether to give vectors with a model that would otherwise classify
- * @param builtIn how to read and show the inputs of a built-in network
+ * @param builtIn how to read the inputs of a built-in network
  */
 public record FileRequest(
         ModelFiles.InputFile input,
@@ -35,11 +34,11 @@ public record FileRequest(
         this(input, output, embed, prompts, builtIn, EncoderSettings.DEFAULTS);
     }
 
-    /** The inputs of a built-in network may name a data set, and its results are only printed. */
+    /** The inputs of a built-in network may name a data set. */
     public interface BuiltIn {
         Samples read(ModelSpec model);
 
-        void show(Samples samples, List<float[]> probabilities, Report report);
+        
     }
 
     public FileRequest withEncoder(EncoderSettings settings) {
@@ -74,7 +73,7 @@ public record FileRequest(
                     builtIn.isEmpty() || keepGoing(),
                     "the market sells a built-in network",
                     "use the command infer, without --keep-going");
-            return new BuiltInTask(spec, builtIn.orElseThrow());
+            return new BuiltInTask(spec, builtIn.orElseThrow().read(spec));
         }
         if (head.map(PretrainedHead.IMAGE::equals).orElse(!model.generates() && !embedsTexts)) {
             return new PredictionTask(model, this, progress);

@@ -3,7 +3,6 @@ package computer.autonet.service.batch;
 import computer.autonet.engine.batch.PieceFormat;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
-import computer.autonet.terminal.output.Report;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -45,7 +44,7 @@ interface FileTask {
     default void requireDeliverable(InputLines lines) {}
 
     /** Called after {@link #read}. Checks that the output can be written before it asks for the {@code results}, which may cost money. */
-    void write(InputLines lines, Supplier<Iterator<RowResult>> results, Report report);
+    JobOutput write(InputLines lines, Supplier<Iterator<RowResult>> results);
 
     /** Passes on the first results of a failed job as CSV, one input at a time. */
     default void backUp(InputLines lines, Iterator<RowResult> results, Consumer<String> csv) {}

@@ -1,6 +1,6 @@
 package computer.autonet.service.batch;
 
-import computer.autonet.terminal.output.Report;
+import computer.autonet.support.Plural;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -14,17 +14,11 @@ final class InputCounts {
     private static final int LISTED_ORIGINS = 3;
 
     enum Kind {
-        CUT("cut inputs"),
-        EMPTY("empty inputs"),
-        UNREADABLE("unreadable inputs"),
-        OVERLONG("overlong inputs"),
-        CUT_ANSWER("cut answers");
-
-        private final String key;
-
-        Kind(String key) {
-            this.key = key;
-        }
+        CUT,
+ EMPTY,
+ UNREADABLE,
+ OVERLONG,
+ CUT_ANSWER
     }
 
     private record Cause(String problem, String remedy) {}
@@ -77,16 +71,24 @@ final class InputCounts {
     void warn(long inputs, Consumer<String> progress) {
         untold.forEach((cause, tally) -> {
             String unit = !tally.origins.get(0).matches("\\d+") ? "" : tally.count == 1 ? "line " : "lines ";
-            progress.accept("warning: in " + tally.count + " of " + Report.count(inputs, "input") + " (" + unit
+            progress.accept("warning: in " + tally.count + " of " + Plural.count(inputs, "input") + " (" + unit
                     + String.join(", ", tally.origins) + (tally.count > LISTED_ORIGINS ? ", ..." : "") + "), "
                     + cause.problem + "; " + cause.remedy);
         });
         untold.clear();
     }
 
-    /** Adds the counts that are not zero. */
-    Report addTo(Report report) {
-        totals.forEach((kind, count) -> report.with(kind.key, count));
-        return report;
+    InputFindings findings(List<String> warnings) {
+        return new InputFindings(
+                total(Kind.CUT),
+                total(Kind.EMPTY),
+                total(Kind.UNREADABLE),
+                total(Kind.OVERLONG),
+                total(Kind.CUT_ANSWER),
+                warnings);
+    }
+
+    private long total(Kind kind) {
+        return totals.getOrDefault(kind, 0L);
     }
 }

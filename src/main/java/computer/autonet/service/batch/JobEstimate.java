@@ -138,23 +138,26 @@ record JobEstimate(
     }
 
     /** {@code here} is a run on this machine, which does not reuse bought answers. */
-    Report addTo(Report report, JobTiming here) {
+    JobForecast.Comparison compare(JobTiming here) {
         double localSeconds = here.startSeconds() + here.workSeconds();
         double download = timing.units() == 0 ? 0 : downloadBytes / DOWN_BYTES_PER_SECOND;
         double upload = timing.units() == 0 ? 0 : uploadBytes / UP_BYTES_PER_SECOND;
-        boolean local = localSeconds <= networkSeconds() + upload + download;
-        return report.with("machines", machines)
-                .with("busy machines", Optional.of(busy).filter(count -> count > 0))
-                .with("local seconds", (long) Math.ceil(localSeconds))
-                .with("network seconds", (long) Math.ceil(networkSeconds()))
-                .with("upload seconds", Math.round(upload))
-                .with("download seconds", Math.round(download))
-                .withCost("cost", price.share(timing.units(), 1))
-                .with("sooner", local ? "local" : "network")
-                .with(
-                        "advice",
-                        local
-                                ? "run it here with predict, which is sooner and free"
-                                : "buy it, if that many machines as fast as this one are free");
+        return new JobForecast.Comparison(
+                machines,
+                busy,
+                (long) Math.ceil(localSeconds),
+                (long) Math.ceil(networkSeconds()),
+                Math.round(upload),
+                Math.round(download),
+                price.share(timing.units(), 1),
+                localSeconds <= networkSeconds() + upload + download);
+    }
+
+    Report addTo(Report report, JobTiming here) {
+        JobForecast.Comparison result = compare(here);
+        return report.with("upload seconds", result.uploadSeconds())
+                .with("download seconds", result.downloadSeconds())
+                .withCost("cost", result.cost())
+                .with("sooner", result.localIsSooner() ? "local" : "network");
     }
 }

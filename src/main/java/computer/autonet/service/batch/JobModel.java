@@ -29,7 +29,6 @@ import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -185,16 +184,9 @@ public record JobModel(
         return new SoldWork(function, published, function.isPresent() ? SoldFunction.ROUND : round, format, local);
     }
 
-    Quantization quantization() {
+    public Quantization quantization() {
         return definition instanceof ModelManifest manifest ? Quantization.of(manifest) : Quantization.NONE;
     }
 
-    Report report() {
-        Report report = new Report()
-                .with("round", Optional.of(round).filter(number -> number > 0))
-                .with("model", id);
-        return quantization() == Quantization.NONE
-                ? report
-                : report.with("quantize", quantization().toString());
-    }
+    
 }

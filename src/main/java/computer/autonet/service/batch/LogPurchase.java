@@ -19,7 +19,6 @@ import computer.autonet.port.market.ProgramLogs;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.program.ProgramState;
-import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,8 +34,8 @@ public record LogPurchase(
     private static final PieceFormat FORMAT = new FramedPieces(
             new PieceFormat.Sizes(1, 1, 1, Integer.MAX_VALUE, FramedPieces.MAX_BYTES), LogPurchase::isWellFormed);
 
-    /** The provider's output, and the report on its cost and checks. */
-    public record Resolved(JsonNode output, long snapshot, Report purchase) {}
+    /** The provider's output, with its cost and checks. */
+    public record Resolved(JsonNode output, long snapshot, PurchaseSummary purchase) {}
 
     public Resolved buy(BatchPurchase purchase) {
         var logs = new GatewayProgramLogs(purchase.session().client());
@@ -47,7 +46,7 @@ public record LogPurchase(
         List<RowResult> results = new ArrayList<>();
         try (var rows = new RowSpool()) {
             rows.add(new BatchRow(request(history.chain(), snapshot), MarketFunction.unitsOfGas(gas), 0, Bytes.EMPTY));
-            Report report = purchase.buy(
+            PurchaseSummary summary = purchase.buyRows(
                     SoldWork.function(
                             function, FORMAT, () -> FunctionRuntime.installed().resolver(logs)),
                     rows,
@@ -55,7 +54,7 @@ public record LogPurchase(
             if (results.get(0).error().isPresent()) {
                 throw results.get(0).error().get();
             }
-            return new Resolved(MarketJson.read(results.get(0).output()), snapshot, report);
+            return new Resolved(MarketJson.read(results.get(0).output()), snapshot, summary);
         } catch (RowFailedException e) {
             throw e.reason();
         }

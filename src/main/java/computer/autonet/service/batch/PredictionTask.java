@@ -16,7 +16,6 @@ import computer.autonet.service.predict.PredictionTable;
 import computer.autonet.service.predict.Predictor;
 import computer.autonet.service.predict.PrintLimits;
 import computer.autonet.service.predict.RemoteModel;
-import computer.autonet.terminal.output.Report;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -96,14 +95,10 @@ final class PredictionTask implements FileTask {
     }
 
     @Override
-    public void write(InputLines lines, Supplier<Iterator<RowResult>> results, Report report) {
-        request.output()
-                .deliver(
-                        shape,
-                        request.input(),
-                        report,
-                        progress,
-                        (recording, sink) -> join(lines, results.get(), sink));
+    public JobOutput write(InputLines lines, Supplier<Iterator<RowResult>> results) {
+        PredictionOutput.Delivered delivered = request.output()
+                .deliver(shape, request.input(), progress, (recording, sink) -> join(lines, results.get(), sink));
+        return new JobOutput.Predictions(delivered, lines.failed());
     }
 
     @Override

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.CodedException;
 import computer.autonet.engine.batch.BatchRow;
@@ -29,7 +30,6 @@ import computer.autonet.support.ProgressMeter;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.OutputFile;
-import computer.autonet.terminal.output.Report;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -48,6 +48,9 @@ public final class ProgramMap implements AutoCloseable {
 
     /** A piece whose answer turns out too large is declined, and then split. */
     private static final int TYPICAL_OUTPUT_BYTES = 512;
+
+    /** {@code purchase} is empty if the rows were computed here. */
+    public record Mapped(BlobId function, long rows, long failed, Optional<PurchaseSummary> purchase) {}
 
     private final LocalFunction function;
     private final MarketModel local;
@@ -91,7 +94,7 @@ public final class ProgramMap implements AutoCloseable {
     }
 
     /** Computes every row on this machine. */
-    public Report compute(Path out) {
+    public Mapped compute(Path out) {
         Iterator<BatchRow> inputs = rows.iterator();
         try (var meter = ProgressMeter.start("computing", rows.count(), "rows")) {
             write(
@@ -100,7 +103,7 @@ public final class ProgramMap implements AutoCloseable {
                             .iterator(),
                     out);
         }
-        return summarize(new Report(), out);
+        return summarize(Optional.empty());
     }
 
     private RowResult computeRow(long index, BatchRow row) {
@@ -115,18 +118,16 @@ public final class ProgramMap implements AutoCloseable {
     }
 
     /** Buys every row. */
-    public Report buy(BatchPurchase purchase, Path out) {
+    public Mapped buy(BatchPurchase purchase, Path out) {
         var format = new FramedPieces(
                 new PieceFormat.Sizes(FIRST_ROWS, 1, Pieces.MAX_ROWS, Integer.MAX_VALUE, FramedPieces.MAX_BYTES),
                 ProgramMap::isJson);
         try {
-            return summarize(
-                    purchase.buy(
+            return summarize(Optional.of(purchase.buyRows(
                             SoldWork.function(function, format, () -> local),
                             rows,
                             Optional.of(RowIdentity.of(function.function().id().hash())),
-                            bought -> write(bought.results(), out)),
-                    out);
+                            bought -> write(bought.results(), out))));
         } catch (RowFailedException e) {
             throw failure(e.row(), e.reason());
         }
@@ -177,11 +178,8 @@ public final class ProgramMap implements AutoCloseable {
         }
     }
 
-    private Report summarize(Report report, Path out) {
-        return report.with("function", function.function().id())
-                .with("rows", lines.count())
-                .with("failed", lines.failed())
-                .with("file", out);
+    private Mapped summarize(Optional<PurchaseSummary> purchase) {
+ return new Mapped(function.function().id(), lines.count(), lines.failed(), purchase);
     }
 
     @Override

@@ -11,30 +11,25 @@ import computer.autonet.service.output.ResultRow;
 import computer.autonet.service.output.ResultSchema;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Delivers a job's results, one row for each input: to {@code --out} in the format of its name, or else in the report. */
+/** Delivers a job's results, one row for each input: to {@code --out} in the format of its name, or else as a list. */
 final class ResultTable {
     /** Printed results are held in memory. */
     private static final int MAX_PRINTED = 1_000;
 
-    /** Columns whose printed names follow the report's own spelling. */
-    private static final Map<String, String> PRINTED_NAMES =
-            Map.of("prompt_tokens", "prompt tokens", "completion_tokens", "completion tokens");
+    
 
     private static final String BATCH_LINES = "the results of batch lines";
 
@@ -68,28 +63,24 @@ final class ResultTable {
     }
 
     /** Creates the file before it asks for the {@code results}. */
-    void write(InputLines lines, Supplier<Iterator<RowResult>> results, Report report) {
+    JobOutput.Answers write(InputLines lines, Supplier<Iterator<RowResult>> results) {
         Optional<Path> out = request.output().out();
         if (out.isPresent()) {
             ResultFile.write(
                     request.input().path(), out.get(), file -> join(lines, results.get(), file::begin, file::add));
-            report.with("inputs", lines.count()).with("file", out.get());
-        } else {
-            List<Report> printed = new ArrayList<>();
-            join(lines, results.get(), known -> {}, row -> printed.add(printed(row)));
-            report.with("inputs", lines.count()).with("predictions", printed);
+            return JobOutput.Answers.written(lines.count(), failed);
         }
-        if (request.keepGoing()) {
-            report.with("failed", failed);
-        }
+        List<ResultRow> rows = new ArrayList<>();
+        join(lines, results.get(), known -> {}, rows::add);
+        var listed = new JobOutput.Listed(Objects.requireNonNull(schema), rows);
+        return new JobOutput.Answers(lines.count(), failed, Optional.of(listed), Optional.empty());
     }
 
     /** Writes one JSON value for each input, which may have an error and no outputs. */
-    static void writeJsonLines(
+    static JobOutput writeJsonLines(
             FileRequest request,
             InputLines lines,
             Supplier<Iterator<RowResult>> results,
-            Report report,
             BiFunction<InputLines.Line, List<Bytes>, JsonNode> json) {
         Path out = request.output().out().orElseThrow(() -> unprintable(BATCH_LINES));
         ResultFormat.checkJsonLines(out, BATCH_LINES);
@@ -97,7 +88,7 @@ final class ResultTable {
                 request.input().path(),
                 out,
                 file -> lines.join(results.get(), (line, outputs) -> file.addJsonLine(json.apply(line, outputs))));
-        report.with("inputs", lines.count()).with("file", out);
+        return JobOutput.Answers.written(lines.count(), lines.failed());
     }
 
     /** The first answer shows the widths of the vectors, so the failed rows before it wait on disk. */
@@ -175,26 +166,5 @@ final class ResultTable {
         }
     }
 
-    private Report printed(ResultRow row) {
-        ResultSchema known = Objects.requireNonNull(schema);
-        List<@Nullable Object> cells = known.cells(row);
-        var printed = new Report();
-        for (int i = 0; i < (request.output().json() ? known.firstKept() : cells.size()); i++) {
-            ResultColumn column = known.columns().get(i);
-            String name = i >= known.firstKept()
-                    ? column.name()
-                    : PRINTED_NAMES.getOrDefault(column.name(), column.name().replace(' ', '_'));
-            Object cell = cells.get(i);
-            if (cell instanceof float[] vector) {
-                printed.with(name, (Object) IntStream.range(0, vector.length)
-                        .mapToObj(at -> vector[at])
-                        .toList());
-            } else if (cell instanceof List || cell instanceof JsonNode) {
-                printed.withJson(name, column.toJson(cell));
-            } else if (cell != null) {
-                printed.with(name, cell);
-            }
-        }
-        return printed.withObject("kept", row.kept());
-    }
+    
 }

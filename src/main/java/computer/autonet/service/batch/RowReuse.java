@@ -3,16 +3,25 @@ package computer.autonet.service.batch;
 import computer.autonet.engine.batch.AnswerCache;
 import computer.autonet.engine.batch.RowPlan;
 import computer.autonet.engine.batch.RowSpool;
-import computer.autonet.terminal.output.Report;
+import computer.autonet.support.Plural;
 import java.util.Optional;
 import java.util.StringJoiner;
 
-/** Tells the user which rows a job does not compute. */
-final class RowReuse {
-    private RowReuse() {}
+/**
+ * The rows that a job does not compute.
+ *
+ * @param reused rows with an earlier job's answer
+ * @param duplicates rows with the answer of an equal row
+ */
+public record RowReuse(long reused, long duplicates) {
+    static final RowReuse NONE = new RowReuse(0, 0);
+
+    static RowReuse of(RowPlan plan) {
+        return new RowReuse(plan.reused(), plan.duplicates());
+    }
 
     static Optional<String> describe(RowPlan plan, RowSpool rows, AnswerCache cache) {
-        var parts = new StringJoiner(", and ", "of " + Report.count(rows.count(), "row") + ", ", "");
+        var parts = new StringJoiner(", and ", "of " + Plural.count(rows.count(), "row") + ", ", "");
         if (plan.reused() > 0) {
             parts.add(plan.reused() + " reuse" + ending(plan.reused()) + " an earlier job's answer from "
                     + cache.folder().path());
@@ -27,9 +36,5 @@ final class RowReuse {
         return count == 1 ? "s" : "";
     }
 
-    /** Adds the counts that are not zero. */
-    static Report addTo(Report report, RowPlan plan) {
-        return report.with("reused", Optional.of(plan.reused()).filter(count -> count > 0))
-                .with("duplicates", Optional.of(plan.duplicates()).filter(count -> count > 0));
-    }
+    
 }

@@ -23,9 +23,9 @@ import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.support.Interruptibly;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -137,7 +137,7 @@ final class TabPurchase {
         }
         if (!journal.unresolved().isEmpty()) {
             progress.accept("note: part of the budget stays reserved for "
-                    + Report.count(journal.unresolved().size(), "unanswered request")
+                    + Plural.count(journal.unresolved().size(), "unanswered request")
                     + "; only an answer before the deadline is charged");
         }
     }
@@ -176,7 +176,7 @@ final class TabPurchase {
     private void announce(RowSpool rows, BuyerTabs tabs) {
         var funds = new JobFunds(order, rows, markets.providers(tabs.market()));
         if (journal.hasPurchases()) {
-            progress.accept("continuing: " + journal.rows() + " of " + Report.count(rows.count(), "row")
+            progress.accept("continuing: " + journal.rows() + " of " + Plural.count(rows.count(), "row")
                     + " are bought already");
         } else if (!policy.waitsForProviders()) {
             funds.requireAffordable(tabs.market().id(), work.round(), tabs.open());

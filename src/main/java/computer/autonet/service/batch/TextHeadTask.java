@@ -15,7 +15,6 @@ import computer.autonet.port.market.TokenRows;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.service.serve.RerankRequest;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.output.Report;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -179,13 +178,9 @@ final class TextHeadTask implements FileTask {
     }
 
     @Override
-    public void write(InputLines lines, Supplier<Iterator<RowResult>> results, Report report) {
+    public JobOutput write(InputLines lines, Supplier<Iterator<RowResult>> results) {
         if (batchLines) {
-            ResultTable.writeJsonLines(
-                    request,
-                    lines,
-                    results,
-                    report,
+            return ResultTable.writeJsonLines(request, lines, results,
                     (line, outputs) -> BatchLines.response(
                             line,
                             outputs,
@@ -196,10 +191,9 @@ final class TextHeadTask implements FileTask {
                                                     .map(output -> PieceRows.floats(output)
                                                             .orElseThrow()[0])
                                                     .toList())));
-            return;
-        }
+ }
         try {
-            table.write(lines, results, report);
+            return table.write(lines, results);
         } finally {
             Optional.ofNullable(splitter).ifPresent(InputTokenizer::close);
             splitter = null;

@@ -28,7 +28,6 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.service.predict.Predictor;
 import computer.autonet.service.serve.BatchCompletions;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.output.Report;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -327,19 +326,16 @@ final class TextTask implements FileTask {
     }
 
     @Override
-    public void write(InputLines lines, Supplier<Iterator<RowResult>> results, Report report) {
+    public JobOutput write(InputLines lines, Supplier<Iterator<RowResult>> results) {
         if (!batchLines) {
-            table.write(lines, results, report);
-            columns.onlyChoice().ifPresent(choice -> {
-                report.with("only choice", choice);
-                progress.accept("warning: every row has the same answer, " + Cells.quote(choice)
-                        + "; unless that is right, explain the choices in --template, or use a larger model");
-            });
-            return;
+            JobOutput.Answers answers = table.write(lines, results);
+            Optional<String> only = columns.onlyChoice();
+            only.ifPresent(choice -> progress.accept("warning: every row has the same answer, " + Cells.quote(choice)
+                    + "; unless that is right, explain the choices in --template, or use a larger model"));
+            return new JobOutput.Answers(answers.inputs(), answers.failed(), answers.listed(), only);
         }
         try (BatchCompletions completions = completions()) {
-            ResultTable.writeJsonLines(
-                    request, lines, results, report, (line, outputs) -> response(line, outputs, completions));
+            return ResultTable.writeJsonLines(request, lines, results, (line, outputs) -> response(line, outputs, completions));
         }
     }
 

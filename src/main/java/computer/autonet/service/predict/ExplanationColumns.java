@@ -1,7 +1,6 @@
 package computer.autonet.service.predict;
 
 import computer.autonet.port.training.PredictionDetails;
-import computer.autonet.terminal.output.Report;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
@@ -14,21 +13,7 @@ final class ExplanationColumns {
 
     private ExplanationColumns() {}
 
-    static void addJson(Predictor.Result result, Report row) {
-        result.details().explanation(result.output()).ifPresent(main -> addJson(main, row));
-        List<PredictionDetails.Contributions> all = result.details().explanations();
-        if (all.size() > 1) {
-            row.with(
-                    "explanations",
-                    all.stream().map(each -> addJson(each, new Report())).toList());
-        }
-    }
-
-    private static Report addJson(PredictionDetails.Contributions score, Report row) {
-        return row.with("explained", score.label())
-                .with("base", score.base())
-                .withObject("contributions", score.byColumn());
-    }
+    
 
     static void addCells(Predictor.Result result, boolean rounded, Map<String, Object> row) {
         result.details().explanation(result.output()).ifPresent(score -> {

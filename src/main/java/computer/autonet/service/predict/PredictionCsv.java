@@ -1,7 +1,7 @@
 package computer.autonet.service.predict;
 
 import computer.autonet.support.CsvText;
-import computer.autonet.terminal.output.Report;
+import computer.autonet.support.Plural;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class PredictionCsv {
     /** Reports the kept cells that differ from the input's. */
     void finish() {
         if (changedCells > 0) {
-            table.progress("note: an apostrophe precedes " + Report.count(changedCells, "kept cell")
+            table.progress("note: an apostrophe precedes " + Plural.count(changedCells, "kept cell")
                     + " that a spreadsheet would run as a formula; --json without --out changes no cell");
         }
     }

@@ -5,19 +5,17 @@ import computer.autonet.port.training.ModelFiles;
 import computer.autonet.service.output.ResultFile;
 import computer.autonet.service.output.ResultFormat;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.output.Report;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Where the predictions of {@code predict} and {@code infer} go, and in which form.
  *
- * @param out a file in the format of its name; without it the rows become part of the report
+ * @param out a file in the format of its name; without it the rows are returned
  * @param errors whether rows may have failed, so that the table has a column for the reason
  */
 public record PredictionOutput(Optional<Path> out, boolean probabilities, boolean json, boolean errors) {
@@ -38,15 +36,11 @@ public record PredictionOutput(Optional<Path> out, boolean probabilities, boolea
         }
     }
 
-    /** Turns one input's results, in order, into the rows of {@code --json}. */
-    public static Function<Predictor.Result, String> jsonRows(Shape model) {
-        var table = new PredictionTable(model, false, false, note -> {});
-        return result -> table.addJson(result).json();
-    }
+    /** {@code rows} is empty if they were written to a file. */
+    public record Delivered(Shape model, PredictionTable.Summary summary, List<PredictionTable.Row> rows) {}
 
-    /** Adds the score to {@code report}, and the rows or the file that they were written to. */
-    public void deliver(
-            Shape model, ModelFiles.InputFile input, Report report, Consumer<String> progress, ResultSource source) {
+    /** Scores the predictions, and writes or collects them. */
+    public Delivered deliver(Shape model, ModelFiles.InputFile input, Consumer<String> progress, ResultSource source) {
         requireApplicable(model, input.keep());
         var table = new PredictionTable(model, probabilities, errors, progress);
         if (out.isPresent()) {
@@ -64,19 +58,16 @@ public record PredictionOutput(Optional<Path> out, boolean probabilities, boolea
                     });
                 }
             });
-            table.summarize(report, json);
-            report.with("file", out.get());
-            return;
+            return new Delivered(model, table.summarize(), List.of());
         }
         var limits = new PrintLimits(json, probabilities);
-        List<Report> rows = new ArrayList<>();
+        List<PredictionTable.Row> rows = new ArrayList<>();
         source.forEach(table::progress, result -> {
             limits.addContributions(ExplanationColumns.count(result, json));
             limits.add(result.kept(), result.output().length);
             rows.add(json ? table.addJson(result) : table.addText(result));
         });
-        table.summarize(report, json);
-        report.with("predictions", rows);
+        return new Delivered(model, table.summarize(), rows);
     }
 
     /** Refuses flags and a file name that do not suit the model. */

@@ -4,7 +4,6 @@ import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.PredictionDetails;
 import computer.autonet.port.training.TagSets;
 import computer.autonet.service.output.ResultSchema;
-import computer.autonet.terminal.output.Report;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -12,9 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /** Turns a model's outputs into result rows, and scores them against the labels that the input has. */
 public final class PredictionTable {
@@ -24,6 +24,25 @@ public final class PredictionTable {
     private static final String KEPT_PREFIX = "input_";
 
     private static final int LISTED_FOLDERS = 10;
+
+    /**
+     * A prediction that is not written to a file.
+     *
+     * @param cells by column
+     * @param result for JSON, which nests the vectors, explanations and kept cells, so that {@code cells} lacks them
+     */
+    public record Row(Map<String, Object> cells, Optional<Predictor.Result> result) {}
+
+    /**
+     * The predictions compared with the input's own labels.
+     *
+     * @param right only for classes
+     * @param coverage the share of the labels within their intervals
+     */
+    public record Score(Metric metric, double value, long labelled, OptionalLong right, OptionalDouble coverage) {}
+
+    /** {@code score} is empty if no input has a label. */
+    public record Summary(long inputs, List<String> warnings, Optional<Score> score) {}
 
     private final List<String> labels;
     private final String originColumn;
@@ -60,43 +79,22 @@ public final class PredictionTable {
         return String.format(Locale.ROOT, "%.4f", probability);
     }
 
-    /** Scores the next prediction and returns its JSON object, in which vectors and kept cells are nested. */
-    Report addJson(Predictor.Result result) {
-        float[] output = result.output();
-        var row = new Report();
-        if (result.error().isPresent()) {
-            identify(result.origin()).forEach(row::with);
-            return row.with("error", result.error()).withObject("kept", result.kept());
-        }
-        score(result, embeddings ? new float[0] : output)
-                .forEach((column, cell) -> row.with(column, Optional.of(cell).filter(each -> !each.equals(""))));
-        if (tags) {
-            row.with("tags", (Object) result.details().tags(output, labels));
-            row.with(
-                    "truth",
-                    Optional.of(result.truth())
-                            .filter(truth -> !truth.isEmpty())
-                            .map(TagSets::split));
-        }
-        if (tags || output.length > 1) {
-            row.with(embeddings ? "embedding" : "probabilities", (Object)
-                    IntStream.range(0, output.length).mapToObj(i -> output[i]).toList());
-        }
-        ExplanationColumns.addJson(result, row);
-        row.with(ResultSchema.WARNING, result.warning().filter(text -> !text.isEmpty()));
-        return row.withObject("kept", result.kept());
+    /** Scores the next prediction and returns its row for JSON. */
+    public Row addJson(Predictor.Result result) {
+        Map<String, Object> cells = result.error().isPresent()
+                ? identify(result.origin())
+                : score(result, embeddings ? new float[0] : result.output());
+        return new Row(cells, Optional.of(result));
     }
 
     /** Scores the next prediction and returns its row for a terminal. */
-    Report addText(Predictor.Result result) {
+    Row addText(Predictor.Result result) {
         Map<String, Object> cells = addCells(result, true);
         cells.remove("truth", "");
         if (result.warning().isPresent()) {
             cells.remove(ResultSchema.WARNING, "");
         }
-        var row = new Report();
-        cells.forEach(row::with);
-        return row;
+        return new Row(cells, Optional.empty());
     }
 
     /** Scores the next prediction and returns the cells of its answer by column, without an embedding. */
@@ -213,37 +211,23 @@ public final class PredictionTable {
         Predictor.warning(line).ifPresent(warnings::add);
     }
 
-    /** Adds the number of inputs and, if any had a label, the metric. */
-    void summarize(Report report, boolean json) {
-        report.with("inputs", count);
+    /** Also notes the inputs that the score leaves out. */
+    Summary summarize() {
         if (labelled > 0 && labelled < count) {
-            report.with("unscored", count - labelled);
             explainUnscored();
         }
-        if (json && !labels.isEmpty()) {
-            report.with("labels", (Object) labels);
-        }
-        if (json && !warnings.isEmpty()) {
-            report.with("warnings", (Object) List.copyOf(warnings));
-        }
-        if (labelled == 0) {
-            return;
-        }
-        if (tags) {
-            report.with(Metric.F1.label(), shown(Metric.F1, f1Sum / labelled, json));
-        } else if (labels.isEmpty()) {
-            report.with(Metric.RMSE.label(), shown(Metric.RMSE, Math.sqrt(squaredError / labelled), json));
-        } else {
-            report.with("right", right + " of " + labelled);
-            report.with(Metric.ACCURACY.label(), shown(Metric.ACCURACY, (double) right / labelled, json));
-        }
-        if (intervals > 0) {
-            report.with("coverage", shown(Metric.ACCURACY, (double) covered / intervals, json));
-        }
+        return new Summary(count, List.copyOf(warnings), labelled == 0 ? Optional.empty() : Optional.of(totalScore()));
     }
 
-    private static Object shown(Metric metric, double value, boolean json) {
-        return json ? value : metric.format(value);
+    private Score totalScore() {
+        OptionalDouble coverage =
+                intervals == 0 ? OptionalDouble.empty() : OptionalDouble.of((double) covered / intervals);
+        if (tags) {
+            return new Score(Metric.F1, f1Sum / labelled, labelled, OptionalLong.empty(), coverage);
+        }
+        return labels.isEmpty()
+                ? new Score(Metric.RMSE, Math.sqrt(squaredError / labelled), labelled, OptionalLong.empty(), coverage)
+                : new Score(Metric.ACCURACY, (double) right / labelled, labelled, OptionalLong.of(right), coverage);
     }
 
     private void explainUnscored() {

@@ -4,6 +4,7 @@ import static computer.autonet.app.aging.AgingNetwork.OWNER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.api.report.JobReports;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
@@ -17,6 +18,7 @@ import computer.autonet.protocol.market.MarketEvent;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.service.batch.BatchOrder;
 import computer.autonet.service.batch.BatchPurchase;
+import computer.autonet.service.batch.CacheSettings;
 import computer.autonet.service.batch.FileInference;
 import computer.autonet.service.batch.FileRequest;
 import computer.autonet.service.batch.JobModel;
@@ -124,8 +126,8 @@ final class BatchInference {
         BlobId description = session.await(session.client().putBlob(OWNER, function.toBytes()));
         JobModel model = new JobModels(purchase, 1, network::trainer)
                 .find(Optional.of(description.hash().toHex()), 0, Quantization.NONE);
-        inference(model, computed).runHere();
-        return inference(model, bought).buy(purchase, report -> true);
+        inference(model, computed).runHere(CacheSettings.DEFAULTS);
+        return JobReports.of(inference(model, bought).buy(purchase, result -> true));
     }
 
     private FileInference inference(JobModel model, Path out) {

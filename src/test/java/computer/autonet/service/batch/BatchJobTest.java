@@ -140,7 +140,7 @@ class BatchJobTest {
     private static void buy(Session session, BatchOrder order, Consumer<String> progress) {
         try (var rows = new RowSpool()) {
             rows.add(new BatchRow(Bytes.EMPTY, 1, 0, Bytes.EMPTY));
-            new BatchPurchase(session, order, progress).buy(WORK, rows, results -> {});
+            new BatchPurchase(session, order, progress).buyRows(WORK, rows, results -> {});
         }
     }
 
@@ -270,9 +270,9 @@ class BatchJobTest {
 
     @Test
     void theAssuranceNamesNoMoreFalsePiecesThanTheJobLeftUnchecked() {
-        assertThat(PurchaseReport.sampleAssurance(1, 2, BatchPolicy.DEFAULT_CHECK))
+        assertThat(PurchaseTally.sampleAssurance(1, 2, BatchPolicy.DEFAULT_CHECK))
                 .endsWith("one false piece escapes with probability 95%");
-        assertThat(PurchaseReport.sampleAssurance(4, 63, BatchPolicy.DEFAULT_CHECK))
+        assertThat(PurchaseTally.sampleAssurance(4, 63, BatchPolicy.DEFAULT_CHECK))
                 .endsWith("probability 95%, and 59 false pieces from one provider with at most 5%");
     }
 

@@ -56,7 +56,7 @@ final class EncoderJob {
                 PromptSettings.DEFAULTS,
                 Optional.empty(),
                 settings);
-        new FileInference(watched, request, this::note).runHere();
+        new FileInference(watched, request, this::note).runHere(CacheSettings.DEFAULTS);
         return Files.readAllLines(out).stream()
                 .map(line -> MarketJson.read(PieceRows.text(line)))
                 .toList();

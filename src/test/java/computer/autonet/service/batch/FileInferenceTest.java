@@ -16,7 +16,6 @@ import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.service.predict.PredictionOutput;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
@@ -178,7 +177,7 @@ class FileInferenceTest {
                 .containsExactly(
                         "warning: in 5 of 9 inputs (lines 2, 3, 4, ...), the input is too long; its row in the result has the error",
                         "warning: in 1 of 9 inputs (a.png), the input cannot be read; its row in the result has the error");
-        assertThat(counts.addTo(new Report()).json()).isEqualTo("{\"unreadableInputs\":1,\"overlongInputs\":5}");
+        assertThat(counts.findings(List.of())).isEqualTo(new InputFindings(0, 0, 1, 5, 0, List.of()));
     }
 
     private JsonNode predictWithCache(Path model, List<String> lines, Object... flags) throws IOException {
@@ -302,7 +301,7 @@ class FileInferenceTest {
         assertThatThrownBy(() -> job.runHere(cache)).hasMessageContaining("killed");
         dies.set(false);
 
-        assertThat(job.runHere(cache).json()).contains("\"reused\":256");
+        assertThat(job.runHere(cache).reuse().reused()).isEqualTo(256);
         assertThat(computed).hasValue(300);
     }
 
@@ -340,8 +339,24 @@ class FileInferenceTest {
         var estimate = new JobEstimate(
                 new JobTiming(2, seconds, 0.1, 100, bytes, 0), machines, Amount.ofTokens(2), 0.05, 10, 0, 0);
 
-        assertThat(estimate.addTo(new Report(), estimate.timing()).json())
-                .contains("\"sooner\":\"" + sooner, "\"cost\":\"200\"");
+        JobForecast.Comparison compared = estimate.compare(estimate.timing());
+
+        assertThat(compared.localIsSooner()).isEqualTo(sooner.equals("local"));
+        assertThat(compared.cost()).isEqualTo(Amount.ofTokens(200));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5000000000,2000,true", "0,0,false"})
+    void batch15AnEstimateCountsTheTransferOfTheWeights(long unpublished, long uploadSeconds, boolean local) {
+        var timing = new JobTiming(1, 2_000, 1, 1_000, 0, 0);
+
+        JobForecast.Comparison compared = new JobEstimate(
+                        timing, 8, Amount.ofTokens(1), 0.05, 10, 0, 0, 5_000_000_000L, unpublished)
+                .compare(timing);
+
+        assertThat(compared.uploadSeconds()).isEqualTo(uploadSeconds);
+        assertThat(compared.downloadSeconds()).isEqualTo(400);
+        assertThat(compared.localIsSooner()).isEqualTo(local);
     }
 
     @Test

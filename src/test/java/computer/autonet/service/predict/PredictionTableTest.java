@@ -2,7 +2,6 @@ package computer.autonet.service.predict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,7 @@ class PredictionTableTest {
         for (String truth : truths) {
             table.addJson(new Predictor.Result("2", truth, Map.of(), new float[] {1, 0}, Optional.empty()));
         }
-        table.summarize(new Report(), true);
+        table.summarize();
     }
 
     @Test

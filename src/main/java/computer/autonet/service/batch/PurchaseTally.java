@@ -2,10 +2,10 @@ package computer.autonet.service.batch;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
 import computer.autonet.engine.batch.BatchJournal;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Unit;
-import computer.autonet.terminal.output.Report;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -13,49 +13,46 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Describes what a finished job cost, and what its checks show. {@code share} is in millionths, and {@code reused} counts rows. */
-record PurchaseReport(BatchJournal journal, long share, long reused) {
+/** Sums up a finished job's journal. {@code share} is in millionths. */
+record PurchaseTally(BatchJournal journal, long share, RowReuse reuse) {
     /** Lists the requests unless there are more than {@code maxListed}. */
-    void addTo(Report report, int maxListed) {
+    PurchaseSummary summarize(Optional<ProcessId> market, int maxListed) {
         List<BatchJournal.Bought> bought = journal.bought();
         List<BatchJournal.Bought> kept = journal.kept();
         List<BatchJournal.Bought> checked =
                 kept.stream().filter(journal::isChecked).toList();
         Map<Hash, List<BatchJournal.Bought>> byProvider = bought.stream()
                 .collect(Collectors.groupingBy(piece -> piece.sent().provider(), TreeMap::new, Collectors.toList()));
-        report.with("cost", journal.cost())
-                .with("unanswered", Optional.of(journal.unresolved().size()).filter(count -> count > 0))
-                .with("pieces", kept.size())
-                .with("repeated", rows(bought) - Math.min(rows(kept), journal.rows()))
-                .with("checked", checked.size())
-                .with("checked rows", journal.checkedRows())
-                .with("assurance", withReused(kept, checked.size()))
-                .with(
-                        "providers",
-                        byProvider.entrySet().stream()
-                                .map(row -> provider(row.getKey(), row.getValue()))
-                                .toList());
-        if (bought.size() <= maxListed) {
-            report.with(
-                    "requests",
-                    bought.stream()
-                            .sorted(Comparator.comparingLong(
-                                    piece -> piece.sent().rows().from()))
-                            .map(piece -> new Report()
-                                    .with("request", piece.request())
-                                    .with("provider", piece.sent().provider())
-                                    .with("units", piece.units())
-                                    .with("checked", journal.isChecked(piece)))
-                            .toList());
-        }
+        return new PurchaseSummary(
+                market,
+                journal.cost(),
+                journal.unresolved().size(),
+                kept.size(),
+                rows(bought) - Math.min(rows(kept), journal.rows()),
+                checked.size(),
+                journal.checkedRows(),
+                withReused(kept, checked.size()),
+                byProvider.entrySet().stream()
+                        .map(row -> provider(row.getKey(), row.getValue()))
+                        .toList(),
+                bought.size() > maxListed ? Optional.empty() : Optional.of(requests(bought)),
+                reuse);
     }
 
-    private Report provider(Hash address, List<BatchJournal.Bought> pieces) {
-        return new Report()
-                .with("provider", address)
-                .with("rows", rows(pieces))
-                .with("cost", pieces.stream().map(BatchJournal.Bought::cost).reduce(Amount.ZERO, Amount::plus))
-                .with("discarded", journal.banned().contains(address));
+    private List<PurchaseSummary.PaidRequest> requests(List<BatchJournal.Bought> bought) {
+        return bought.stream()
+                .sorted(Comparator.comparingLong(piece -> piece.sent().rows().from()))
+                .map(piece -> new PurchaseSummary.PaidRequest(
+                        piece.request(), piece.sent().provider(), piece.units(), journal.isChecked(piece)))
+                .toList();
+    }
+
+    private PurchaseSummary.Supplied provider(Hash address, List<BatchJournal.Bought> pieces) {
+        return new PurchaseSummary.Supplied(
+                address,
+                rows(pieces),
+                pieces.stream().map(BatchJournal.Bought::cost).reduce(Amount.ZERO, Amount::plus),
+                journal.banned().contains(address));
     }
 
     private static long rows(List<BatchJournal.Bought> pieces) {
@@ -64,7 +61,7 @@ record PurchaseReport(BatchJournal journal, long share, long reused) {
 
     private String withReused(List<BatchJournal.Bought> kept, int checked) {
         String earlier = "earlier jobs that recomputed at least " + Unit.SHARE.write(share) + " of their pieces";
-        if (reused == 0) {
+        if (reuse.reused() == 0) {
             return assurance(kept, checked);
         }
         return kept.isEmpty()

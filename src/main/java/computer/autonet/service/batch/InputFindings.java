@@ -1,0 +1,7 @@
+package computer.autonet.service.batch;
+
+import java.util.List;
+
+/** The inputs that a model does not see whole, the answers that are cut, and a job's notes and warnings (BATCH-11). */
+public record InputFindings(
+        long cut, long empty, long unreadable, long overlong, long cutAnswers, List<String> warnings) {}

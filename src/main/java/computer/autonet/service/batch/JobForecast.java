@@ -1,0 +1,24 @@
+package computer.autonet.service.batch;
+
+import computer.autonet.base.Amount;
+
+/** What a job would take, before anything is paid. */
+public record JobForecast(
+        JobModel model, long inputs, InputFindings findings, RowReuse reuse, Comparison comparison) {
+    /**
+     * A purchase compared with a run on this machine.
+     *
+     * @param busyMachines the sellers that serve other jobs, if none offers this one
+     * @param uploadSeconds for publishing the model; not part of {@code networkSeconds}
+     * @param downloadSeconds for a provider that lacks the model; not part of {@code networkSeconds}
+     */
+    public record Comparison(
+            int machines,
+            int busyMachines,
+            long localSeconds,
+            long networkSeconds,
+            long uploadSeconds,
+            long downloadSeconds,
+            Amount cost,
+            boolean localIsSooner) {}
+}
