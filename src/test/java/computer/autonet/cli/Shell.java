@@ -10,6 +10,7 @@ import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
+import computer.autonet.cli.infer.InferCommand;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.ml.data.NamedImages;
@@ -34,6 +35,7 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -230,7 +232,9 @@ public final class Shell implements AutoCloseable {
     /** With the group alone that is asked for, if there is one: to read what stands on all of them takes longer than most of them do. */
     private static CommandLine line(CliContext with, String... arguments) {
         var root = new CommandLine(new Root());
-        var group = ClientCommands.commands(with).get(arguments.length == 0 ? "" : arguments[0]);
+        var commands = new HashMap<>(ClientCommands.commands(with));
+ commands.put("infer", () -> new InferCommand(with));
+ var group = commands.get(arguments.length == 0 ? "" : arguments[0]);
         String next = arguments.length > 1 ? arguments[1] : "";
         return group == null
                 ? ClientCommands.mount(root, with)

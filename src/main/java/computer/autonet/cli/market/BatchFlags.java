@@ -95,12 +95,24 @@ public final class BatchFlags {
     @Nullable
     Path journal;
 
+    public boolean namesMarket() {
+        return market != null;
+    }
+
+    public boolean namesBuyer() {
+        return !keystore.identity(name).orElse("").isEmpty();
+    }
+
+    public boolean keepsGoing() {
+        return keepGoing;
+    }
+
     /** Checks the flags, and opens the keystore. */
     public BatchOrder order(CliContext context, GatewayOptions gateway) {
         return order(context, gateway, BatchOrder.Consent.DEFAULT);
     }
 
-    BatchOrder order(CliContext context, GatewayOptions gateway, BatchOrder.Consent consent) {
+    public BatchOrder order(CliContext context, GatewayOptions gateway, BatchOrder.Consent consent) {
         long pieceMillis = Parse.time("--piece-time", pieceTime).toMillis();
         if (market != null && court != null) {
             throw CliException.users("USAGE", "a market has its own court", "give either --market or --court");

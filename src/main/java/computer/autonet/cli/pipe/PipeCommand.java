@@ -7,7 +7,7 @@ import computer.autonet.api.Prediction;
 import computer.autonet.api.Progress;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.audit.VerifyCommand;
-import computer.autonet.cli.project.InferCommand;
+import computer.autonet.cli.infer.InferCommand;
 import computer.autonet.cli.project.ProjectCommands;
 import computer.autonet.cli.train.ModelVerifyFlags;
 import computer.autonet.cli.train.PredictCommand;
@@ -167,3 +167,4 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
         out.print(rowWarnings.isEmpty() ? "}" : ",\"rowWarnings\":" + JsonMappers.JSON.valueToTree(rowWarnings) + "}");
     }
 }
+

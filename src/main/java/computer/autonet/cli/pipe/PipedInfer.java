@@ -1,18 +1,15 @@
 package computer.autonet.cli.pipe;
 
 import computer.autonet.api.Progress;
-import computer.autonet.cli.market.MarketInferOptions;
-import computer.autonet.cli.project.InferCommand;
+import computer.autonet.cli.infer.InferCommand;
 import computer.autonet.support.Notice;
-import computer.autonet.terminal.CliContext;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /** Connects {@code infer} to a call's files in memory and to its events. */
-record PipedInfer(PipeCall call) implements MarketInferOptions.Caller {
+record PipedInfer(PipeCall call) implements InferCommand.Caller {
     InferCommand command() {
-        CliContext context = StandardContext.create();
-        return new InferCommand(context, new MarketInferOptions(context, Optional.of(this)));
+        return new InferCommand(StandardContext.create(), Optional.of(this));
     }
 
     @Override

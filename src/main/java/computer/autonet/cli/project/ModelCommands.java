@@ -126,7 +126,7 @@ public final class ModelCommands implements Runnable {
         return !model.hasWithdrawnBy() && !model.getPending();
     }
 
-    static void warnUnlessFinal(Model model, OutputOptions output) {
+    public static void warnUnlessFinal(Model model, OutputOptions output) {
         if (!isFinal(model)) {
             output.progress("warning: the model of round " + model.getRound()
                     + (model.hasWithdrawnBy()
@@ -135,7 +135,7 @@ public final class ModelCommands implements Runnable {
         }
     }
 
-    static Report report(Model model) {
+    public static Report report(Model model) {
         return report(model, !isFinal(model));
     }
 

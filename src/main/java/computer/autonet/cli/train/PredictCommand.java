@@ -7,9 +7,9 @@ import computer.autonet.api.Progress;
 import computer.autonet.api.report.JobReports;
 import computer.autonet.api.report.PredictionReports;
 import computer.autonet.base.Hash;
+import computer.autonet.cli.infer.EncoderFlags;
+import computer.autonet.cli.infer.PredictionOptions;
 import computer.autonet.cli.market.CacheFlags;
-import computer.autonet.cli.market.EncoderFlags;
-import computer.autonet.cli.project.PredictionOptions;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.port.training.ExampleSchema;
@@ -268,3 +268,4 @@ public final class PredictCommand implements Callable<Integer> {
                 model.task().equals("tags"));
     }
 }
+

@@ -5,7 +5,7 @@ import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
 import computer.autonet.base.Hash;
 import computer.autonet.base.TerminalText;
-import computer.autonet.cli.market.TextFlags;
+import computer.autonet.cli.infer.TextFlags;
 import computer.autonet.service.batch.JobModel;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.GivenFlags;
@@ -114,3 +114,4 @@ final class PromptFlags {
         return Stream.of(text.split("\n", -1)).map(TerminalText::escape).collect(Collectors.joining("\n"));
     }
 }
+

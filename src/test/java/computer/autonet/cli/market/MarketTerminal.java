@@ -10,7 +10,7 @@ import computer.autonet.app.demo.LocalMarket;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.Shell;
 import computer.autonet.cli.bridge.BridgeCommands;
-import computer.autonet.cli.project.InferCommand;
+import computer.autonet.cli.infer.InferCommand;
 import computer.autonet.cli.project.ModelCommands;
 import computer.autonet.ml.data.NamedImages;
 import computer.autonet.ml.selection.InitialModel;
@@ -60,7 +60,7 @@ final class MarketTerminal {
                 .addSubcommand(new MarketCommands(context).line(""))
                 .addSubcommand(new BridgeCommands(context).line(""))
                 .addSubcommand(ClientCommands.line(new ModelCommands(context), ""))
-                .addSubcommand(new InferCommand(context, new MarketInferOptions(context)));
+                .addSubcommand(new InferCommand(context));
         int exit = ClientCommands.shape(root)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))

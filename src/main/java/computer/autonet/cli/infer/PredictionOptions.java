@@ -1,4 +1,4 @@
-package computer.autonet.cli.project;
+package computer.autonet.cli.infer;
 
 import computer.autonet.api.report.PredictionReports;
 import computer.autonet.port.training.ModelFiles;

@@ -1,4 +1,4 @@
-package computer.autonet.cli.market;
+package computer.autonet.cli.infer;
 
 import computer.autonet.service.batch.EncoderSettings;
 import computer.autonet.support.UserError;

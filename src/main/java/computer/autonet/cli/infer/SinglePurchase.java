@@ -1,4 +1,4 @@
-package computer.autonet.cli.market;
+package computer.autonet.cli.infer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.TerminalText;
+import computer.autonet.cli.market.MarketCommands;
+import computer.autonet.cli.market.MarketRequests;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;

@@ -1,7 +1,6 @@
-package computer.autonet.cli.market;
+package computer.autonet.cli.infer;
 
 import computer.autonet.api.PredictOptions;
-import computer.autonet.cli.project.PredictionOptions;
 import computer.autonet.ml.inference.GenerationJson;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.language.GenerationSettings;
