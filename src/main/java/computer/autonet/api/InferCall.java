@@ -91,7 +91,8 @@ final class InferCall {
 
     String run(BiFunction<FileInference, BatchPurchase, Object> work) {
         Object result = onNetwork(work);
-        return (result instanceof JobResult job ? JobReports.of(job) : JobReports.of((JobForecast) result, true)).json();
+        return (result instanceof JobResult job ? JobReports.of(job) : JobReports.of((JobForecast) result, true))
+                .json();
     }
 
     private <T> T guarded(Callable<T> work) {
@@ -119,7 +120,7 @@ final class InferCall {
 
     /** Connects to the network for one purchase or estimate. */
     private <T> T onNetwork(BiFunction<FileInference, BatchPurchase, T> work) {
- return guarded(() -> {
+        return guarded(() -> {
             InferOptions.require(
                     values.gateway.isPresent()
                             && values.buyer.isPresent()

@@ -233,8 +233,8 @@ public final class Shell implements AutoCloseable {
     private static CommandLine line(CliContext with, String... arguments) {
         var root = new CommandLine(new Root());
         var commands = new HashMap<>(ClientCommands.commands(with));
- commands.put("infer", () -> new InferCommand(with));
- var group = commands.get(arguments.length == 0 ? "" : arguments[0]);
+        commands.put("infer", () -> new InferCommand(with));
+        var group = commands.get(arguments.length == 0 ? "" : arguments[0]);
         String next = arguments.length > 1 ? arguments[1] : "";
         return group == null
                 ? ClientCommands.mount(root, with)

@@ -46,16 +46,21 @@ public final class JobReports {
         } else if (output instanceof JobOutput.Answers answers) {
             report.with("inputs", answers.inputs())
                     .with("file", destination.out())
-                    .with("predictions", answers.listed().map(listed -> listed.rows().stream()
-                            .map(row -> PredictionReports.row(listed.schema(), row, destination.json()))
-                            .toList()))
+                    .with(
+                            "predictions",
+                            answers.listed()
+                                    .map(listed -> listed.rows().stream()
+                                            .map(row -> PredictionReports.row(listed.schema(), row, destination.json()))
+                                            .toList()))
                     .with("failed", failed)
                     .with("only choice", answers.onlyChoice());
         } else if (output instanceof JobOutput.BuiltIn images) {
             PredictionReports.add(
                     report,
                     images.samples(),
-                    images.probabilities().stream().map(PredictionReports::builtIn).toList(),
+                    images.probabilities().stream()
+                            .map(PredictionReports::builtIn)
+                            .toList(),
                     destination);
         }
     }
@@ -76,8 +81,13 @@ public final class JobReports {
                 .with("checked", purchase.checked())
                 .with("checked rows", purchase.checkedRows())
                 .with("assurance", purchase.assurance())
-                .with("providers", purchase.providers().stream().map(JobReports::row).toList())
-                .with("requests", purchase.requests().map(all -> all.stream().map(JobReports::row).toList()));
+                .with(
+                        "providers",
+                        purchase.providers().stream().map(JobReports::row).toList())
+                .with(
+                        "requests",
+                        purchase.requests()
+                                .map(all -> all.stream().map(JobReports::row).toList()));
         return add(report, purchase.reuse());
     }
 

@@ -77,13 +77,16 @@ public final class PredictionReports {
             given.cells().forEach(row::with);
             return row.with("error", result.error()).withObject("kept", result.kept());
         }
-        given.cells().forEach((column, cell) -> row.with(column, Optional.of(cell).filter(each -> !each.equals(""))));
+        given.cells()
+                .forEach((column, cell) -> row.with(column, Optional.of(cell).filter(each -> !each.equals(""))));
         float[] output = result.output();
         if (model.tags()) {
             row.with("tags", (Object) result.details().tags(output, model.labels()));
             row.with(
                     "truth",
-                    Optional.of(result.truth()).filter(truth -> !truth.isEmpty()).map(TagSets::split));
+                    Optional.of(result.truth())
+                            .filter(truth -> !truth.isEmpty())
+                            .map(TagSets::split));
         }
         if (model.tags() || output.length > 1) {
             row.with(model.embeddings() ? "embedding" : "probabilities", numbers(output));
@@ -91,7 +94,9 @@ public final class PredictionReports {
         result.details().explanation(output).ifPresent(main -> add(row, main));
         List<PredictionDetails.Contributions> all = result.details().explanations();
         if (all.size() > 1) {
-            row.with("explanations", all.stream().map(each -> add(new Report(), each)).toList());
+            row.with(
+                    "explanations",
+                    all.stream().map(each -> add(new Report(), each)).toList());
         }
         row.with(ResultSchema.WARNING, result.warning().filter(text -> !text.isEmpty()));
         return row.withObject("kept", result.kept());

@@ -78,15 +78,15 @@ public class InferCommand implements Callable<Integer> {
     }
 
     public InferCommand(CliContext equipment, Optional<Caller> caller) {
- this.equipment = equipment;
- hasCaller = caller.isPresent();
- purchase = new PurchaseFlags(equipment, caller);
+        this.equipment = equipment;
+        hasCaller = caller.isPresent();
+        purchase = new PurchaseFlags(equipment, caller);
     }
 
     @Override
     public Integer call() {
         var flags = new GivenFlags(output.command);
- flags.onlyWith("--input", "--keep", "--probabilities");
+        flags.onlyWith("--input", "--keep", "--probabilities");
         if (!hasCaller) {
             Samples.requireExists(input, equipment.images());
         }
@@ -112,7 +112,8 @@ public class InferCommand implements Callable<Integer> {
             options.run(remote.predictor(manifest), Path.of(input), report, output);
         } else {
             Samples samples = readBuiltIn((ModelSpec) definition);
-            output.print(PredictionReports.add(report, samples, remote.predict(samples), options.output(output.json())));
+            output.print(
+                    PredictionReports.add(report, samples, remote.predict(samples), options.output(output.json())));
         }
     }
 

@@ -233,12 +233,10 @@ final class PurchaseFlags {
             return;
         }
         inference.buy(purchase, result -> {
- output.print(JobReports.of(result), request.output().out());
+            output.print(JobReports.of(result), request.output().out());
             return !output.unread();
         });
     }
-
-    
 
     private JsonNode request() {
         if (requestFile == null) {

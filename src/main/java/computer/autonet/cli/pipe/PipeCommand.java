@@ -167,4 +167,3 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
         out.print(rowWarnings.isEmpty() ? "}" : ",\"rowWarnings\":" + JsonMappers.JSON.valueToTree(rowWarnings) + "}");
     }
 }
-

@@ -233,7 +233,8 @@ public final class PredictCommand implements Callable<Integer> {
                 folder, prompting.settings.quantization(), request.use(), Cores.DEFAULT_THREADS, output::progress);
         JobResult result = new FileInference(model, request, output::progress).runHere(cache.settings());
         Report report = withShape
-                ? JobReports.add(JobReports.of(model).with("shape", model.definition().toString()), result)
+                ? JobReports.add(
+                        JobReports.of(model).with("shape", model.definition().toString()), result)
                 : JobReports.of(result);
         output.print(report, request.output().out());
     }
@@ -257,7 +258,8 @@ public final class PredictCommand implements Callable<Integer> {
             return Optional.empty();
         }
         var table = new PredictionTable(shape, false, false, note -> {});
-        return Optional.of(each -> PredictionReports.row(shape, table.addJson(details.row(shape, each))).json());
+        return Optional.of(each -> PredictionReports.row(shape, table.addJson(details.row(shape, each)))
+                .json());
     }
 
     private static PredictionOutput.Shape shape(Model model) {
@@ -268,4 +270,3 @@ public final class PredictCommand implements Callable<Integer> {
                 model.task().equals("tags"));
     }
 }
-

@@ -114,4 +114,3 @@ final class PromptFlags {
         return Stream.of(text.split("\n", -1)).map(TerminalText::escape).collect(Collectors.joining("\n"));
     }
 }
-

@@ -21,8 +21,7 @@ final class HeadPieces {
     static MarketModel open(PretrainedHead head, SavedModel saved, ModelLoader loader) {
         ModelManifest manifest = saved.manifest();
         return switch (head) {
-            case SEQUENCE, TOKEN ->
-                texts(head, manifest.schema(), loader.textHead(saved));
+            case SEQUENCE, TOKEN -> texts(head, manifest.schema(), loader.textHead(saved));
             case IMAGE -> images(manifest.schema(), loader.imageHead(saved));
             case POOLING -> MarketPredictor.unnormalized(saved, loader);
         };

@@ -125,7 +125,7 @@ public final class LanguageModels {
                     "a model of family " + model.manifest().family() + " does not generate text",
                     "use a language model, or give this one a file of inputs");
         }
-        
+
         var family = new LlamaFamily();
         family.requireRoomForGeneration(model.manifest());
         int vocabulary = DecoderShape.of(model.manifest()).vocabulary();

@@ -50,7 +50,7 @@ final class BatchJob implements AutoCloseable {
     /** Buys what the cache and the journal lack, and returns the results of all rows. */
     Iterator<RowResult> run(SoldWork work, RowSpool rows, Optional<RowIdentity> reuse) {
         if (rows.count() == 0) {
-            
+
             return Collections.emptyIterator();
         }
         var markets = new JobMarkets(purchase.session(), order, work);

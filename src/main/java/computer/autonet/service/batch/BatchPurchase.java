@@ -34,10 +34,11 @@ public record BatchPurchase(Session session, BatchOrder order, CacheSettings cac
     }
 
     /** With {@code reuse}, answers also come from the cache and go to it. */
-    PurchaseSummary buyRows(SoldWork work, RowSpool rows, Optional<RowIdentity> reuse, Consumer<BatchResults> delivery) {
+    PurchaseSummary buyRows(
+            SoldWork work, RowSpool rows, Optional<RowIdentity> reuse, Consumer<BatchResults> delivery) {
         try (var job = new BatchJob(this)) {
             var results = job.run(work, rows, reuse);
- PurchaseSummary summary = job.summary(false);
+            PurchaseSummary summary = job.summary(false);
             delivery.accept(new BatchResults(rows, results, job.checkedRows()));
             job.delivered();
             return summary;

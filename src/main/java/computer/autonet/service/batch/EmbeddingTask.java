@@ -177,11 +177,14 @@ final class EmbeddingTask implements FileTask, ResultLayout {
     @Override
     public JobOutput write(InputLines lines, Supplier<Iterator<RowResult>> results) {
         if (batchLines) {
-            return ResultTable.writeJsonLines(request, lines, results,
+            return ResultTable.writeJsonLines(
+                    request,
+                    lines,
+                    results,
                     (line, outputs) ->
                             BatchLines.response(line, outputs, (asked, body) -> answer(asked, outputs, body)));
         }
- return table.write(lines, results);
+        return table.write(lines, results);
     }
 
     private void answer(BatchLines.Request line, List<Bytes> outputs, ObjectNode body) {

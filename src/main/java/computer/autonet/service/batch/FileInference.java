@@ -75,8 +75,8 @@ public final class FileInference {
                     var plan = new RowPlan(rows, cache);
                     var local = new LocalPieces(plan.wanted(), task.format(), answering.local())) {
                 RowReuse.describe(plan, rows, cache).ifPresent(progress);
-                JobOutput output =
-                        write(task, rows, lines, "predicting", () -> plan.results(local.results(LOCAL_PIECE_ROWS, cache)));
+                JobOutput output = write(
+                        task, rows, lines, "predicting", () -> plan.results(local.results(LOCAL_PIECE_ROWS, cache)));
                 return new JobResult(
                         model, request.output(), output, findings(counts, lines), RowReuse.of(plan), Optional.empty());
             }
@@ -103,17 +103,20 @@ public final class FileInference {
                 if (!request.prompts().choices().isEmpty()) {
                     job.expectVariedAnswers();
                 }
-                Supplier<Iterator<RowResult>> results = () -> job.run(
-                        answering.work(task.format()),
-                        rows,
-                        RowIdentities.ofPurchase(model));
- boolean delivered = false;
- JobResult result;
+                Supplier<Iterator<RowResult>> results =
+                        () -> job.run(answering.work(task.format()), rows, RowIdentities.ofPurchase(model));
+                boolean delivered = false;
+                JobResult result;
                 try {
                     JobOutput output = write(task, rows, lines, "writing", results);
                     PurchaseSummary bought = job.summary(request.output().json());
                     result = new JobResult(
-                            model, request.output(), output, findings(counts, lines), bought.reuse(), Optional.of(bought));
+                            model,
+                            request.output(),
+                            output,
+                            findings(counts, lines),
+                            bought.reuse(),
+                            Optional.of(bought));
                     delivered = delivery.test(result);
                 } finally {
                     if (!delivered) {
@@ -123,10 +126,10 @@ public final class FileInference {
                 job.requireNoFault();
                 if (delivered) {
                     job.delivered();
- }
- return result;
- }
- }
+                }
+                return result;
+            }
+        }
     }
 
     /** BATCH-07: a changed default does not make anybody pay twice. */
@@ -201,38 +204,31 @@ public final class FileInference {
     }
 
     private JobOutput write(
-            FileTask task,
-            RowSpool rows,
-            InputLines lines,
-            String activity,
-            Supplier<Iterator<RowResult>> source) {
+            FileTask task, RowSpool rows, InputLines lines, String activity, Supplier<Iterator<RowResult>> source) {
         List<ProgressMeter> meters = new ArrayList<>();
         try {
- return task.write(
-                    lines,
-                    () -> {
-                        Iterator<RowResult> results = source.get();
-                        meters.add(ProgressMeter.start(activity, rows.count(), "rows"));
-                        return LongStream.range(0, rows.count())
-                                .mapToObj(row -> {
-                                    RowResult result = results.next();
-                                    if (result.error().isPresent() && !request.keepGoing()) {
-                                        throw badRow(
-                                                request,
-                                                lines.locate(row),
-                                                result.error().get());
-                                    }
-                                    meters.get(0).advance(1);
-                                    return result;
-                                })
-                                .iterator();
- });
+            return task.write(lines, () -> {
+                Iterator<RowResult> results = source.get();
+                meters.add(ProgressMeter.start(activity, rows.count(), "rows"));
+                return LongStream.range(0, rows.count())
+                        .mapToObj(row -> {
+                            RowResult result = results.next();
+                            if (result.error().isPresent() && !request.keepGoing()) {
+                                throw badRow(
+                                        request,
+                                        lines.locate(row),
+                                        result.error().get());
+                            }
+                            meters.get(0).advance(1);
+                            return result;
+                        })
+                        .iterator();
+            });
         } catch (RowFailedException e) {
             throw badRow(request, lines.locate(e.row()), e.reason());
         } finally {
             meters.forEach(ProgressMeter::close);
         }
-        
     }
 
     private InputFindings findings(InputCounts counts, InputLines lines) {

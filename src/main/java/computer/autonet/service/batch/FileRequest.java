@@ -37,8 +37,6 @@ public record FileRequest(
     /** The inputs of a built-in network may name a data set. */
     public interface BuiltIn {
         Samples read(ModelSpec model);
-
-        
     }
 
     public FileRequest withEncoder(EncoderSettings settings) {

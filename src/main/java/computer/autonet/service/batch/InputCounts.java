@@ -15,10 +15,10 @@ final class InputCounts {
 
     enum Kind {
         CUT,
- EMPTY,
- UNREADABLE,
- OVERLONG,
- CUT_ANSWER
+        EMPTY,
+        UNREADABLE,
+        OVERLONG,
+        CUT_ANSWER
     }
 
     private record Cause(String problem, String remedy) {}

@@ -3,8 +3,7 @@ package computer.autonet.service.batch;
 import computer.autonet.base.Amount;
 
 /** What a job would take, before anything is paid. */
-public record JobForecast(
-        JobModel model, long inputs, InputFindings findings, RowReuse reuse, Comparison comparison) {
+public record JobForecast(JobModel model, long inputs, InputFindings findings, RowReuse reuse, Comparison comparison) {
     /**
      * A purchase compared with a run on this machine.
      *

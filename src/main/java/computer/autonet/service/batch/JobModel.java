@@ -187,6 +187,4 @@ public record JobModel(
     public Quantization quantization() {
         return definition instanceof ModelManifest manifest ? Quantization.of(manifest) : Quantization.NONE;
     }
-
-    
 }

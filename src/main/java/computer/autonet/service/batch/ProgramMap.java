@@ -124,10 +124,10 @@ public final class ProgramMap implements AutoCloseable {
                 ProgramMap::isJson);
         try {
             return summarize(Optional.of(purchase.buyRows(
-                            SoldWork.function(function, format, () -> local),
-                            rows,
-                            Optional.of(RowIdentity.of(function.function().id().hash())),
-                            bought -> write(bought.results(), out))));
+                    SoldWork.function(function, format, () -> local),
+                    rows,
+                    Optional.of(RowIdentity.of(function.function().id().hash())),
+                    bought -> write(bought.results(), out))));
         } catch (RowFailedException e) {
             throw failure(e.row(), e.reason());
         }
@@ -179,7 +179,7 @@ public final class ProgramMap implements AutoCloseable {
     }
 
     private Mapped summarize(Optional<PurchaseSummary> purchase) {
- return new Mapped(function.function().id(), lines.count(), lines.failed(), purchase);
+        return new Mapped(function.function().id(), lines.count(), lines.failed(), purchase);
     }
 
     @Override

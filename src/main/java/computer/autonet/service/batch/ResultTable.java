@@ -29,8 +29,6 @@ final class ResultTable {
     /** Printed results are held in memory. */
     private static final int MAX_PRINTED = 1_000;
 
-    
-
     private static final String BATCH_LINES = "the results of batch lines";
 
     private final FileRequest request;
@@ -165,6 +163,4 @@ final class ResultTable {
             }
         }
     }
-
-    
 }

@@ -35,6 +35,4 @@ public record RowReuse(long reused, long duplicates) {
     private static String ending(long count) {
         return count == 1 ? "s" : "";
     }
-
-    
 }

@@ -180,7 +180,10 @@ final class TextHeadTask implements FileTask {
     @Override
     public JobOutput write(InputLines lines, Supplier<Iterator<RowResult>> results) {
         if (batchLines) {
-            return ResultTable.writeJsonLines(request, lines, results,
+            return ResultTable.writeJsonLines(
+                    request,
+                    lines,
+                    results,
                     (line, outputs) -> BatchLines.response(
                             line,
                             outputs,
@@ -191,7 +194,7 @@ final class TextHeadTask implements FileTask {
                                                     .map(output -> PieceRows.floats(output)
                                                             .orElseThrow()[0])
                                                     .toList())));
- }
+        }
         try {
             return table.write(lines, results);
         } finally {

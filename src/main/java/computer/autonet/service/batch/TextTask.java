@@ -335,7 +335,8 @@ final class TextTask implements FileTask {
             return new JobOutput.Answers(answers.inputs(), answers.failed(), answers.listed(), only);
         }
         try (BatchCompletions completions = completions()) {
-            return ResultTable.writeJsonLines(request, lines, results, (line, outputs) -> response(line, outputs, completions));
+            return ResultTable.writeJsonLines(
+                    request, lines, results, (line, outputs) -> response(line, outputs, completions));
         }
     }
 

@@ -37,7 +37,8 @@ public final class SharedChatModels implements LocalModel.Opener {
         SavedModel saved = quantization.apply(loaded);
         ReplayableModel name = ModelHashes.of(saved);
         synchronized (OPEN) {
-            Copy copy = OPEN.computeIfAbsent(name, absent -> new Copy(new ChatModel(saved, ModelLoader.cpu(threads)), new HashSet<>()));
+            Copy copy = OPEN.computeIfAbsent(
+                    name, absent -> new Copy(new ChatModel(saved, ModelLoader.cpu(threads)), new HashSet<>()));
             var handle = new Handle(copy, name, PathNames.isFolder(nameOrFolder) ? "" : nameOrFolder);
             copy.handles().add(handle);
             return handle;

@@ -13,8 +13,6 @@ final class ExplanationColumns {
 
     private ExplanationColumns() {}
 
-    
-
     static void addCells(Predictor.Result result, boolean rounded, Map<String, Object> row) {
         result.details().explanation(result.output()).ifPresent(score -> {
             score.label().ifPresent(label -> row.put("explained", label));

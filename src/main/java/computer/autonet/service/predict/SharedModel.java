@@ -81,8 +81,7 @@ public final class SharedModel implements AutoCloseable {
     }
 
     private Predictor open(Arithmetic arithmetic) {
-        TrainableModel model =
-                arithmetic.loader().predictor(arithmetic.quantization.apply(saved));
+        TrainableModel model = arithmetic.loader().predictor(arithmetic.quantization.apply(saved));
         float[] parameters = saved.parameters().toArray();
         return new Predictor(
                 saved.manifest(),
@@ -96,8 +95,7 @@ public final class SharedModel implements AutoCloseable {
         TextGenerator generator = Cancellation.locked(lock, () -> {
             requireOpen();
             TextGenerator opened = generators.computeIfAbsent(
-                    new Arithmetic(engine, quantization),
-                    key -> key.loader().generator(quantization.apply(saved)));
+                    new Arithmetic(engine, quantization), key -> key.loader().generator(quantization.apply(saved)));
             generations++;
             return opened;
         });

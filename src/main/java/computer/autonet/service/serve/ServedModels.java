@@ -32,7 +32,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Finds the models that a server runs in this process, and gives each its endpoints. One that cannot have the quantization is refused. */
-public record ServedModels(ModelLoader loader, Quantization quantization, ServedTexts texts, Consumer<String> progress) {
+public record ServedModels(
+        ModelLoader loader, Quantization quantization, ServedTexts texts, Consumer<String> progress) {
     /** The settings for one of a server's sources. If any of them is a language model, only those are quantized. */
     public ServedModels among(List<String> sources, String source) {
         if (quantization == Quantization.NONE
@@ -154,8 +155,7 @@ public record ServedModels(ModelLoader loader, Quantization quantization, Served
 
     private ServedModel open(String name, SavedModel saved, TrainingColumns training) {
         if (LanguageModels.generatesText(saved.manifest())) {
-            return ServedModel.of(
-                    name, new LocalCompletionModel(loader.generator(quantization.apply(saved))));
+            return ServedModel.of(name, new LocalCompletionModel(loader.generator(quantization.apply(saved))));
         }
         TrainableModel model = loader.predictor(quantization.apply(saved));
         float[] parameters = saved.parameters().toArray();

@@ -180,7 +180,7 @@ class FunctionMarketNodeTest {
         var directory = new MarketDirectory(
                 client, NetworkCourt.id(Town.get(client.network()).id()));
         return MarketClient.create(
-                client, BUYER, directory.fullPriceTerms(sold, BUYER.identity().address()));
+                client, BUYER, directory.defaultTerms(sold, BUYER.identity().address()));
     }
 
     @Test

@@ -44,7 +44,8 @@ class SentenceEmbeddingsTest {
     Path folder;
 
     private static List<float[]> embed(Path model, String... texts) {
-        try (ServedModel served = new ServedModels(ModelLoader.cpu(2), Quantization.NONE, new ServedTexts(true, false), note -> {})
+        try (ServedModel served = new ServedModels(
+                        ModelLoader.cpu(2), Quantization.NONE, new ServedTexts(true, false), note -> {})
                 .local("m", model.toString())) {
             return served.embeddings()
                     .orElseThrow()

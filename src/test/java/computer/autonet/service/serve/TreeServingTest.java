@@ -90,8 +90,9 @@ class TreeServingTest {
 
         assertThatThrownBy(() -> ModelFolder.read(folder))
                 .hasMessageContainingAll("MODEL_MALFORMED", "model.safetensors", defect);
-        assertThatThrownBy(() -> new ServedModels(ModelLoader.cpu(1), Quantization.NONE, ServedTexts.DEFAULTS, line -> {})
-                        .open("trees", damaged))
+        assertThatThrownBy(
+                        () -> new ServedModels(ModelLoader.cpu(1), Quantization.NONE, ServedTexts.DEFAULTS, line -> {})
+                                .open("trees", damaged))
                 .hasMessageContaining(defect);
         assertThatThrownBy(() -> provide(damaged)).hasMessageContaining(defect);
         assertThatThrownBy(() -> ModelFiles.installed().safetensors(damaged)).hasMessageContaining(defect);
