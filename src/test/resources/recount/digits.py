@@ -15,12 +15,10 @@ from messages import fields, inner, messages, numbers, one
 
 DIGITS, PIXELS = 10, 64
 
-
 def images(path):
-    """The pixels of each, and which digit it is (docs/data.md)."""
+    """The pixels of each, and which digit it is (docs/models/data.md)."""
     data = gzip.decompress(Path(path).read_bytes())
     return [data[at:at + PIXELS + 1] for at in range(10, len(data), PIXELS + 1)]
-
 
 def accuracy(sums, others):
     """How many images are nearest to the mean of their own digit. The last number of a digit says of how many images it is the sum."""
@@ -32,7 +30,6 @@ def accuracy(sums, others):
 
     return sum(nearest(image) == image[PIXELS] for image in others) / len(others)
 
-
 def solved(log, known):
     """How good the sums of each part are, and those of all."""
     posed, *later = messages(log)
@@ -43,7 +40,6 @@ def solved(log, known):
     parts = [answer for answer, teams in given.items() if 2 * teams > one(inner(plan, 5), 1)]
     assert len(parts) == len(titles), 'most teams do not agree on each part'
     return [accuracy(part, others) for part in parts], accuracy([sum(column) for column in zip(*parts)], others)
-
 
 data, export = sys.argv[1:]
 for path in sorted((Path(export) / 'log').glob('problem-*')):

@@ -34,6 +34,17 @@ class DocumentationTest {
     private static final Pattern WORD = Pattern.compile("\\w\\S*");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
     private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
+    private static final Pattern VERSION =
+            Pattern.compile("(?i)\\breleases?\\s+\\d\\.\\d|\\bversions?\\s+\\d\\b(?!\\.\\d)|\\bearlier\\s+release");
+
+    /** The last two name versions as the conditions of a measurement. */
+    private static final List<String> MAY_NAME_VERSIONS = List.of(
+            "docs/upgrade.md",
+            "docs/operate/rules.md",
+            "docs/spec",
+            "docs/adr",
+            "docs/measurements.md",
+            "docs/internals/methods.md");
 
     /** For a page that is read from top to bottom, without its code blocks. Reference pages have no limit. */
     private static final int MAX_WORDS = 900;
@@ -59,7 +70,7 @@ class DocumentationTest {
         List<String> missing = new ArrayList<>();
         for (Path page : pages()) {
             Path sibling = page.resolveSibling(README);
-            Path outer = page.equals(INDEX) ? README : page.startsWith("docs/cli") ? COMMANDS : INDEX;
+            Path outer = page.equals(INDEX) ? README : page.startsWith("docs/reference/cli") ? COMMANDS : INDEX;
             Path index = Files.exists(sibling) && !sibling.equals(page) ? sibling : outer;
             boolean listed = prose(index)
                     .lines()
@@ -152,6 +163,19 @@ class DocumentationTest {
             assertThat(prose(page)).as("%s", page).doesNotContainIgnoringCase("rules version");
         }
         assertThat(links(prose(README))).as("list further pages in %s", INDEX).hasSizeLessThanOrEqualTo(16);
+    }
+
+    @Test
+    void pagesForUsersNameNoReleaseOrRulesVersion() throws IOException {
+        List<String> named = new ArrayList<>();
+        for (Path page : pages()) {
+            if (!GeneratedPage.isGenerated(page) && MAY_NAME_VERSIONS.stream().noneMatch(page::startsWith)) {
+                VERSION.matcher(prose(page)).results().forEach(found -> named.add(page + ": " + found.group()));
+            }
+        }
+        assertThat(named)
+                .as("describe today's product, and move this to CHANGELOG.md or docs/operate/rules.md")
+                .isEmpty();
     }
 
     @Test

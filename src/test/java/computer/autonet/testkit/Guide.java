@@ -16,6 +16,9 @@ public final class Guide {
     /** Has a network of its own, and is run by WalkthroughTest. */
     public static final Path WALKTHROUGH = Path.of("docs", "operate", "network.md");
 
+    /** Has a network of its own too, and is run by PracticeClusterTest. */
+    private static final String PRACTICE = "cluster.md";
+
     /** In the order in which their commands build on each other. */
     private static final List<String> PAGES = List.of(
             "kubernetes.md",
@@ -53,7 +56,7 @@ public final class Guide {
         Path folder = Path.of("docs", "operate");
         assertThat(folder.toFile().list())
                 .as("Guide.PAGES")
-                .filteredOn(page -> !WALKTHROUGH.endsWith(page))
+                .filteredOn(page -> !WALKTHROUGH.endsWith(page) && !page.equals(PRACTICE))
                 .containsExactlyInAnyOrderElementsOf(PAGES);
         StringBuilder text = new StringBuilder();
         for (String page : PAGES) {
