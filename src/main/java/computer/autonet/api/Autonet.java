@@ -1,8 +1,12 @@
 package computer.autonet.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.base.ProcessId;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainingOutcome;
+import computer.autonet.service.train.TrainingResult;
 import computer.autonet.service.train.record.ModelVerification;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.ProjectClosing;
@@ -10,7 +14,7 @@ import computer.autonet.terminal.Session;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -34,53 +38,49 @@ public final class Autonet {
     /** Trains a model and saves it, reporting progress. */
     public static TrainResult train(TrainOptions options, Consumer<? super Progress> listener) {
         var call = new TrainingCall(listener);
-        String json = call.run(options.settings);
-        JsonNode result = parse(json);
-        Map<String, Double> metrics = new LinkedHashMap<>();
-        result.path("metrics").forEachEntry((name, value) -> {
-            if (value.isNumber()) {
-                metrics.put(name, value.doubleValue());
-            }
-        });
+        TrainingCall.Ended ended = call.train(options.settings);
+        Path folder = options.settings.get(TrainOption.OUT);
+        if (ended.outcome() instanceof TrainingOutcome.StudyFinished study) {
+            return new TrainResult(
+                    study.result().model().id().toString(), folder, Map.of(), call.warnings(), ended.json());
+        }
+        TrainingResult result = ((TrainingOutcome.Trained) ended.outcome()).result();
         return new TrainResult(
-                result.required("model").asText(),
-                options.settings.get(TrainOption.OUT),
-                metrics,
+                ModelFolder.savedId(result.model()).toString(),
+                folder,
+                result.metrics().numbers(),
                 call.warnings(),
-                json);
+                ended.json());
     }
 
     /** Reads the data and times this machine. It spends and uploads nothing. */
     public static TrainEstimate estimate(TrainOptions options, Consumer<? super Progress> listener) {
-        String json = new TrainingCall(listener).run(options.settings.with(TrainOption.ESTIMATE, true));
-        JsonNode result = parse(json);
+        TrainingCall.Ended ended = new TrainingCall(listener).train(options.settings.with(TrainOption.ESTIMATE, true));
+        var estimate = (TrainingOutcome.Estimate) ended.outcome();
         return new TrainEstimate(
-                Duration.ofSeconds(result.required("localSeconds").asLong()),
-                Duration.ofSeconds(result.required("networkSeconds").asLong()),
-                new BigDecimal(result.required("cost").asText()),
-                result.required("uploadBytes").asLong(),
-                Optional.ofNullable(result.path("refusal").textValue()),
-                json);
+                estimate.localTime(),
+                estimate.networkTime(),
+                new BigDecimal(estimate.cost().toString()),
+                estimate.uploadBytes(),
+                estimate.refusal(),
+                ended.json());
     }
 
     /** Checks a member's data against its study file, and reports what taking part would disclose. It needs no gateway or key. */
     public static StudyDryRun dryRun(TrainOptions options, Consumer<? super Progress> listener) {
         var call = new TrainingCall(listener);
-        String json = call.run(options.settings.with(TrainOption.DRY_RUN, true));
-        JsonNode budget = parse(json).required("budget");
-        return new StudyDryRun(
-                budget.path("epsilonBefore").asDouble(Double.POSITIVE_INFINITY),
-                budget.path("epsilonAfter").asDouble(Double.POSITIVE_INFINITY),
-                call.warnings(),
-                json);
+        TrainingCall.Ended ended = call.train(options.settings.with(TrainOption.DRY_RUN, true));
+        var spending = ((TrainingOutcome.StudyPreviewed) ended.outcome()).spending();
+        return new StudyDryRun(spending.epsilonBefore(), spending.epsilonAfter(), call.warnings(), ended.json());
     }
 
     /** Creates and funds a project on a network, without waiting for its model. A repeated call pays nothing again. */
     public static FundedProject submit(TrainOptions options, Consumer<? super Progress> listener) {
-        String json = new TrainingCall(listener).run(options.settings.with(TrainOption.DETACH, true));
-        JsonNode result = parse(json);
-        return new FundedProject(
-                result.required(result.has("project") ? "project" : "proposal").asText(), json);
+        TrainingCall.Ended ended = new TrainingCall(listener).train(options.settings.with(TrainOption.DETACH, true));
+        ProcessId id = ended.outcome() instanceof TrainingOutcome.Proposed proposed
+                ? proposed.proposal()
+                : ((TrainingOutcome.Detached) ended.outcome()).project();
+        return new FundedProject(id.toString(), ended.json());
     }
 
     /**
@@ -88,9 +88,9 @@ public final class Autonet {
      * the rest of the budget then returns. {@link TrainOptions#resume} waits for that, and saves the best model.
      */
     public static String cancel(RemoteNetwork network, SigningKey owner, String project) {
-        return new TrainingCall(event -> {}).run(() -> {
+        return new TrainingCall(event -> {}).call(() -> {
             try (Session session = NetworkSessions.open(network)) {
-                return ProjectClosing.close(session, owner, project);
+                return ProjectClosing.close(session, owner, project).json();
             }
         });
     }
@@ -106,14 +106,14 @@ public final class Autonet {
      */
     public static VerifyResult verify(Path model, VerifyOptions options, Consumer<? super Progress> listener) {
         var call = new TrainingCall(listener);
-        String json =
-                call.run(new ModelVerification(model, options.files, options.encoding, options.threads, call)::run);
-        JsonNode result = parse(json);
+        ModelVerification.Verdict verdict =
+                call.call(new ModelVerification(model, options.files, options.encoding, options.threads, call)::run);
+        if (verdict instanceof ModelVerification.Differs differs) {
+            return new VerifyResult(Optional.of(differs.problem()), false, List.of(), TrainingJson.of(differs));
+        }
+        var holds = (ModelVerification.Holds) verdict;
         return new VerifyResult(
-                Optional.ofNullable(result.path("problem").textValue()),
-                result.required("reproduced").asBoolean(),
-                result.path("notShown").valueStream().map(JsonNode::asText).toList(),
-                json);
+                Optional.empty(), holds.reproduction().isPresent(), holds.notShown(), TrainingJson.of(holds));
     }
 
     /** Buys a model's results for a file from a network's providers, which read its rows. After a failure, the same call continues. */

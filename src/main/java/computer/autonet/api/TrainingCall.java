@@ -3,9 +3,9 @@ package computer.autonet.api;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.service.train.StatusLine;
-import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.TrainingOutcome;
 import computer.autonet.service.train.TrainingRun;
 import computer.autonet.support.Activity;
 import computer.autonet.support.Notice;
@@ -34,24 +34,23 @@ final class TrainingCall implements TrainingListener {
         this.listener = Objects.requireNonNull(listener);
     }
 
-    /** Returns the JSON result, with every warning that the listener received. */
-    String run(TrainSettings settings) {
-        // A study's "warnings" are those that all members share.
-        String key = settings.has(TrainOption.FEDERATION) ? "local warnings" : "warnings";
-        var training = new TrainingRun(settings, this);
-        return run(() -> {
-            Report result = training.run();
-            List<String> messages = warnings().stream()
-                    .map(Progress.Warning::message)
-                    .distinct()
-                    .toList();
-            return messages.isEmpty() ? result : result.with(key, (Object) messages);
+    /** A training's outcome, and its JSON form with every warning that the listener received. */
+    record Ended(TrainingOutcome outcome, String json) {}
+
+    Ended train(TrainSettings settings) {
+        return call(() -> {
+            TrainingRun.Result result = new TrainingRun(settings, this).run();
+            return new Ended(result.outcome(), TrainingJson.of(result, warnings()));
         });
     }
 
     String run(Callable<Report> work) {
+        return call(() -> work.call().json());
+    }
+
+    <T> T call(Callable<T> work) {
         try (var scope = ProgressScope.open(this::metered)) {
-            return AutonetException.guard(() -> work.call().json());
+            return AutonetException.guard(work);
         } finally {
             end();
         }

@@ -58,14 +58,24 @@ public final class PrivacySpending {
         return Double.isFinite(epsilon) ? String.format(Locale.ROOT, "epsilon %.2f", epsilon) : "no bound";
     }
 
+    /** Of the data's other studies together; infinite if no bound holds. */
+    public double epsilonBefore() {
+        return PrivacyLedger.epsilon(before, delta);
+    }
+
+    /** The same with this study. */
+    public double epsilonAfter() {
+        return PrivacyLedger.epsilon(after, delta);
+    }
+
     /** An epsilon is left out if no bound holds. */
     public Map<String, Object> json() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put(
                 "otherStudies",
                 before.stream().map(PrivacyLedger.Entry::study).sorted().toList());
-        json.put("epsilonBefore", PrivacyLedger.epsilon(before, delta));
-        json.put("epsilonAfter", PrivacyLedger.epsilon(after, delta));
+        json.put("epsilonBefore", epsilonBefore());
+        json.put("epsilonAfter", epsilonAfter());
         json.values().removeIf(value -> value.equals(Double.POSITIVE_INFINITY));
         json.put("delta", delta);
         ceiling.ifPresent(most -> json.put("maxEpsilon", most));

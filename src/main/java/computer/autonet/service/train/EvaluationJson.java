@@ -8,13 +8,12 @@ import computer.autonet.ml.evaluation.RegressionMetrics;
 import computer.autonet.ml.evaluation.TagMetrics;
 import computer.autonet.ml.evaluation.ThresholdCost;
 import computer.autonet.ml.report.ModelEvaluation;
-import computer.autonet.terminal.output.Report;
 import java.util.Optional;
 
 /** An evaluation in the output of {@code train --json}. Undefined values are left out. */
 public record EvaluationJson(ModelEvaluation evaluation) {
     /** Adds to {@code metrics}, which holds only numbers. */
-    public void addMetrics(Report metrics, String score) {
+    public void addMetrics(Figures metrics, String score) {
         add(metrics, "", score, evaluation.measured().unweighted());
         evaluation
                 .measured()
@@ -23,7 +22,7 @@ public record EvaluationJson(ModelEvaluation evaluation) {
                         add(metrics.with("weighted " + score, weighted.score().value()), "weighted ", score, weighted));
     }
 
-    private static void add(Report metrics, String prefix, String score, HeldOutMetrics measured) {
+    private static void add(Figures metrics, String prefix, String score, HeldOutMetrics measured) {
         metrics.with(prefix + "baseline " + score, measured.baseline());
         if (measured instanceof ClassificationMetrics classes) {
             metrics.with(
@@ -44,16 +43,16 @@ public record EvaluationJson(ModelEvaluation evaluation) {
     }
 
     /** The part of {@link #details} that a record binds. */
-    public Report figures() {
+    public Figures figures() {
         HeldOutMetrics.Measured measured = evaluation.measured();
-        Report figures = new Report()
+        Figures figures = new Figures()
                 .with("examples", measured.unweighted().count())
                 .with("groups", Optional.of(measured.groups()).filter(count -> count > 0));
         return addFigures(figures, measured.unweighted())
-                .with("weighted", measured.weighted().map(weighted -> addFigures(new Report(), weighted)));
+                .with("weighted", measured.weighted().map(weighted -> addFigures(new Figures(), weighted)));
     }
 
-    private Report addFigures(Report figures, HeldOutMetrics metrics) {
+    private Figures addFigures(Figures figures, HeldOutMetrics metrics) {
         figures.with("interval", bounds(metrics.score()));
         if (!metrics.classes().isEmpty()) {
             figures.with(
@@ -68,15 +67,15 @@ public record EvaluationJson(ModelEvaluation evaluation) {
         return figures;
     }
 
-    Report details() {
-        Report details = figures();
+    public Figures details() {
+        Figures details = figures();
         if (evaluation.metrics() instanceof ClassificationMetrics) {
             details.with("class weight", evaluation.balanced() ? "balanced" : "none");
         }
         return details.with(
                         "importance",
                         evaluation.importance().stream()
-                                .map(each -> new Report()
+                                .map(each -> new Figures()
                                         .with("column", each.column())
                                         .with(
                                                 "loss increase",
@@ -86,14 +85,14 @@ public record EvaluationJson(ModelEvaluation evaluation) {
                 .with(
                         "warnings",
                         evaluation.warnings().stream()
-                                .map(warning -> new Report()
+                                .map(warning -> new Figures()
                                         .with("code", warning.code())
                                         .with("message", warning.message()))
                                 .toList());
     }
 
-    private Report json(ThresholdCost cost) {
-        return new Report()
+    private Figures json(ThresholdCost cost) {
+        return new Figures()
                 .with("label", evaluation.label(cost.counts().label()))
                 .with("threshold", cost.threshold())
                 .with("recall", cost.counts().recall().value())
@@ -102,8 +101,8 @@ public record EvaluationJson(ModelEvaluation evaluation) {
                 .with("false alarms", cost.falseAlarms());
     }
 
-    private Report json(ClassCounts counts) {
-        return new Report()
+    private Figures json(ClassCounts counts) {
+        return new Figures()
                 .with("label", evaluation.label(counts.label()))
                 .with("examples", counts.examples())
                 .with("predicted", counts.predicted())
@@ -115,7 +114,7 @@ public record EvaluationJson(ModelEvaluation evaluation) {
                 .with("precision", counts.precision());
     }
 
-    private static Report bounds(ConfidenceInterval interval) {
-        return new Report().with("low", interval.low()).with("high", interval.high());
+    private static Figures bounds(ConfidenceInterval interval) {
+        return new Figures().with("low", interval.low()).with("high", interval.high());
     }
 }

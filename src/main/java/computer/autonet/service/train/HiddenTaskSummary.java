@@ -5,7 +5,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.task.HiddenTaskReport;
 import computer.autonet.protocol.task.RoundReport;
-import computer.autonet.terminal.output.Report;
+import computer.autonet.support.Plural;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -25,7 +25,7 @@ public record HiddenTaskSummary(HiddenTaskReport report) {
     String reward() {
         return report.reward()
                 .map(reward ->
-                        "reward " + Metric.REWARD.format(reward) + " on " + Report.count(report.tasks(), "hidden task"))
+                        "reward " + Metric.REWARD.format(reward) + " on " + Plural.count(report.tasks(), "hidden task"))
                 .orElse("no hidden task counted");
     }
 
@@ -46,16 +46,10 @@ public record HiddenTaskSummary(HiddenTaskReport report) {
                 + (levels.isEmpty() ? "" : "; top levels " + levels);
     }
 
-    private List<Double> scores() {
+    /** Each proposer's score, from 0 to 1. */
+    public List<Double> scores() {
         return report.scores().values().stream()
                 .map(score -> (double) score / Law.WHOLE)
                 .toList();
-    }
-
-    void addTo(Report round) {
-        round.with("hidden tasks", report.tasks())
-                .with("hidden reward", report.reward())
-                .with("proposer scores", (Object) scores())
-                .with("level weights", (Object) report.levelWeights());
     }
 }

@@ -2,7 +2,6 @@ package computer.autonet.service.train;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.TerminalText;
-import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.folder.ColumnsOnnx;
 import computer.autonet.ml.folder.ModelCard;
@@ -13,19 +12,16 @@ import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.RoundSummary;
-import computer.autonet.protocol.task.RoundReport;
-import computer.autonet.service.train.bounty.BountyShares;
 import computer.autonet.service.train.record.FinalScores;
 import computer.autonet.service.train.record.Oversight;
 import computer.autonet.service.train.record.RecordedRecipe;
 import computer.autonet.service.train.run.ProjectFollower;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.Program;
-import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The outcome of {@code train}, as text and JSON. It is {@code local} if the network was embedded. */
+/** A saved model with its scores. It is {@code local} if the network was embedded. */
 public record TrainingResult(
         ProjectFollower.Finished run,
         SavedModel model,
@@ -49,7 +45,7 @@ public record TrainingResult(
         return lines;
     }
 
-    private Metric metric() {
+    public Metric metric() {
         return model.manifest().schema().metric();
     }
 
@@ -96,7 +92,7 @@ public record TrainingResult(
                     run.pay().values().stream()
                             .reduce(Amount.ZERO, Amount::plus)
                             .twoDecimals(),
-                    Report.count(run.pay().size(), "participant"));
+                    Plural.count(run.pay().size(), "participant"));
             return;
         }
         run.pay()
@@ -116,51 +112,12 @@ public record TrainingResult(
         }
     }
 
-    private Report json(RoundSummary round) {
-        var report = new Report().with("round", round.round());
-        run.encoder().ifPresent(monitor -> monitor.addRound(report, round));
-        HiddenTaskSummary.of(round).ifPresent(hidden -> hidden.addTo(report));
-        return report;
-    }
-
-    public Report json() {
-        Report metrics = scores.metrics(model, run.encoder());
+    /** The final metrics, on the test data or else the validation set. */
+    public Figures metrics() {
+        Figures metrics = scores.metrics(model, run.encoder());
         HiddenTaskSummary.of(run.result())
                 .ifPresent(
                         hidden -> metrics.with("hidden reward", hidden.report().reward()));
-        return new Report()
-                .with("task", Preprocessing.from(model.preprocessing()).task())
-                .with("model", ModelFolder.savedId(model))
-                .with("metrics", metrics)
-                .with("measured on", scores.measuredOn())
-                .with(
-                        "rounds",
-                        run.rounds().stream()
-                                .map(round -> json(round)
-                                        .with(metric().label(), round.report().map(RoundReport::value))
-                                        .with("loss", round.report().map(RoundReport::loss))
-                                        .with("accepted", round.accepted().size())
-                                        .with("earned", round.earned())
-                                        .with("model", round.model()))
-                                .toList())
-                .with(
-                        "participants",
-                        run.pay().entrySet().stream()
-                                .map(paid -> new Report()
-                                        .with("identity", paid.getKey().identity())
-                                        .with("role", paid.getKey().role().label())
-                                        .with("earned", paid.getValue()))
-                                .toList())
-                .with("bounty", run.bounty().map(BountyShares::json))
-                .with("result round", run.result().round())
-                .with("refitted", refitted)
-                .with("stopped early", run.stoppedEarly())
-                .with("withdrawn rounds", (Object) run.withdrawn())
-                .with("escape probability", run.terms().escapeProbability())
-                .with("project", run.project())
-                .with("out", out)
-                .with("export", export)
-                .with("report", ModelFolder.report(out))
-                .with("evaluation", scores.evaluation().map(EvaluationJson::new).map(EvaluationJson::details));
+        return metrics;
     }
 }

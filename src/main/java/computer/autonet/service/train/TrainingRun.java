@@ -22,7 +22,6 @@ import computer.autonet.service.train.run.TrainingProposal;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.MemberArguments;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,31 +29,35 @@ import java.util.Optional;
 
 /** One training from its options to its result: on this machine, on a network or in a federation. An interrupt cancels it. */
 public record TrainingRun(TrainSettings settings, TrainingListener listener) {
-    /** Returns the JSON result of {@code train}. */
-    public Report run() throws IOException, InterruptedException {
+    /** @param notes what the readers said about the data; empty in a federation */
+    public record Result(TrainingOutcome outcome, Optional<List<String>> notes) {}
+
+    public Result run() throws IOException, InterruptedException {
         var features = new FeatureOptions(settings);
         features.check();
         if (settings.has(TrainOption.FEDERATION)) {
             var member = new FederatedTraining(settings, listener);
-            return settings.has(TrainOption.DRY_RUN)
-                    ? member.dryRun()
-                    : member.run(owner().orElseThrow(), this::connect);
+            return new Result(
+                    settings.has(TrainOption.DRY_RUN)
+                            ? member.dryRun()
+                            : member.run(owner().orElseThrow(), this::connect),
+                    Optional.empty());
         }
         DispatchingTrainer trainer = DispatchingTrainer.withProgress(settings.get(TrainOption.THREADS), device());
         try (var importer = new DataImporter(settings.reading(), settings.splitting(), listener::relay)) {
             var locations = TrainWorkflow.Locations.of(settings);
             var workflow = new TrainWorkflow(listener, importer, trainer, locations);
-            Report result = settings.has(TrainOption.BUY_FEATURES)
+            TrainingOutcome outcome = settings.has(TrainOption.BUY_FEATURES)
                     ? new FeatureTraining(workflow, trainer, features, features.order(owner().orElseThrow()))
                             .run(settings.source().orElseThrow())
                     : run(workflow);
-            return result.with("notes", (Object) importer.notes());
+            return new Result(outcome, Optional.of(importer.notes()));
         } finally {
             trainer.shutDown();
         }
     }
 
-    private Report run(TrainWorkflow workflow) throws IOException, InterruptedException {
+    private TrainingOutcome run(TrainWorkflow workflow) throws IOException, InterruptedException {
         if (settings.has(TrainOption.RESUME)) {
             try (Session session = connect()) {
                 String id = settings.get(TrainOption.RESUME);
@@ -100,7 +103,7 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
         }
     }
 
-    private Report run(BountyTraining bounty) throws IOException, InterruptedException {
+    private TrainingOutcome run(BountyTraining bounty) throws IOException, InterruptedException {
         if (!settings.has(TrainOption.GATEWAY)) {
             return bounty.estimate(Optional.empty());
         }

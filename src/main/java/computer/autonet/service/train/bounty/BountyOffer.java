@@ -34,9 +34,9 @@ import computer.autonet.service.train.run.TrainWorkflow;
 import computer.autonet.service.work.ListedColumns;
 import computer.autonet.service.work.SlicedHoldout;
 import computer.autonet.support.Interruptibly;
+import computer.autonet.support.Plural;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Parse;
-import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -75,7 +75,7 @@ record BountyOffer(
         if (rows.count() < SlicedHoldout.minBountyRows(rounds)) {
             throw new UserError(
                     "DATASET_TOO_SMALL",
-                    Report.count(rows.count(), "test row") + " cannot judge " + Report.count(rounds, "round"),
+                    Plural.count(rows.count(), "test row") + " cannot judge " + Plural.count(rounds, "round"),
                     "give at least " + SlicedHoldout.minBountyRows(rounds) + (rounds > 1 ? ", or lower --rounds" : ""));
         }
         listener.status("building the model");

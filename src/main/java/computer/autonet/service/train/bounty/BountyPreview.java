@@ -13,10 +13,10 @@ import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.TrainingOutcome;
 import computer.autonet.service.train.plan.EarlierTraining;
 import computer.autonet.service.train.run.TrainWorkflow;
 import computer.autonet.terminal.BountyText;
-import computer.autonet.terminal.output.Report;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -137,34 +137,17 @@ record BountyPreview(
                 BountyText.percent(floor.removed()), lowered ? ", which is the most that holders can confirm" : "");
     }
 
-    /** The result of {@code --estimate}. Holders are unknown, so the network's time is that of all deadlines. */
-    Report json() {
-        return new Report()
-                .with("local seconds", aloneTime.toSeconds())
-                .with(
-                        "network seconds",
-                        Duration.ofMillis(terms.rounds() * terms.phases().attemptMillis(law))
-                                .toSeconds())
-                .with("cost", cost())
-                .with(
-                        "upload bytes",
-                        offer.rows().toBytes().length
-                                + offer.recipe().initial().blobs().stream()
-                                        .mapToLong(blob -> blob.length)
-                                        .sum())
-                .with(
-                        "bounty",
-                        new Report()
-                                .with("amount", amount())
-                                .with("fees", cost().minus(amount()))
-                                .with("stake", stake())
-                                .with(
-                                        "alone",
-                                        new Report()
-                                                .with("loss removed", alone.removed())
-                                                .with(metric().label(), alone.metric()))
-                                .with("floor", floor().map(BountyFloor::removed))
-                                .with("rows seen", rowsSeen)
-                                .with("weak signal", alone.isWeak()));
+    /** Holders are unknown, so the network's time is that of all deadlines. */
+    TrainingOutcome.Estimate estimate() {
+        return new TrainingOutcome.Estimate(
+                Duration.ofSeconds(aloneTime.toSeconds()),
+                Duration.ofSeconds(terms.rounds() * terms.phases().attemptMillis(law) / 1_000),
+                cost(),
+                offer.rows().toBytes().length
+                        + offer.recipe().initial().blobs().stream()
+                                .mapToLong(blob -> blob.length)
+                                .sum(),
+                Optional.empty(),
+                new TrainingOutcome.BountyDetails(amount(), stake(), metric(), alone, floor(), rowsSeen));
     }
 }

@@ -26,10 +26,10 @@ import computer.autonet.service.train.run.TrainWorkflow;
 import computer.autonet.service.work.SlicedHoldout;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.Interruptibly;
+import computer.autonet.support.Plural;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.BountyText;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -85,7 +85,7 @@ final class BountyProposer implements AutoCloseable {
         Duration joining = state.terms()
                 .joiningTime(session.await(session.client().network()).timeDivisor());
         return "round 1 needs "
-                + Report.count(state.terms().bounty().orElseThrow().minHolders(), "holder")
+                + Plural.count(state.terms().bounty().orElseThrow().minHolders(), "holder")
                 + (joining.isZero() ? "" : " and a joining time of " + Durations.format(joining.toMillis()));
     }
 

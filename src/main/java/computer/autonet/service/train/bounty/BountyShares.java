@@ -4,10 +4,8 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.bounty.BountyStatus;
-import computer.autonet.protocol.task.BountyFloor;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.terminal.BountyText;
-import computer.autonet.terminal.output.Report;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,24 +84,5 @@ public record BountyShares(
     private String describe(Map.Entry<Identity, Amount> holder) {
         return holder.getKey().brief() + " earned " + holder.getValue().brief() + " ATN, a share of "
                 + BountyText.percent(BountyText.share(holder.getValue(), status.awarded()));
-    }
-
-    public Report json() {
-        return new Report()
-                .with("amount", status.terms().amount())
-                .with("paid", status.awarded())
-                .with("returned", status.remainder())
-                .with("fees", fees)
-                .with("floor", status.terms().floor().map(BountyFloor::removed))
-                .with("loss removed", status.removed())
-                .with("own model", ownModel.isPresent())
-                .with(
-                        "holders",
-                        holders.stream()
-                                .map(holder -> new Report()
-                                        .with("identity", holder.getKey())
-                                        .with("earned", holder.getValue())
-                                        .with("share", BountyText.share(holder.getValue(), status.awarded())))
-                                .toList());
     }
 }

@@ -29,6 +29,7 @@ import computer.autonet.service.train.OptionRules;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.TrainingOutcome;
 import computer.autonet.service.train.plan.TrainingInputs;
 import computer.autonet.service.train.record.ModelDelivery;
 import computer.autonet.service.train.run.EmbeddedNetwork;
@@ -39,7 +40,6 @@ import computer.autonet.service.train.run.TrainWorkflow;
 import computer.autonet.service.train.run.TrainingProgress;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,14 +55,14 @@ public record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
                     + " give other rows with --test");
 
     /** Only reads from the network. Without one, it assumes default protocol parameters. */
-    public Report estimate(Optional<Session> session) {
+    public TrainingOutcome.Estimate estimate(Optional<Session> session) {
         Law law = session.map(BountyTraining::law).orElseGet(EmbeddedNetwork::defaultLaw);
         var preview = BountyPreview.of(readOffer(law), law, workflow);
         preview.report(workflow.listener());
-        return preview.json();
+        return preview.estimate();
     }
 
-    public Report run(Session session, SigningKey owner) throws IOException, InterruptedException {
+    public TrainingOutcome.Trained run(Session session, SigningKey owner) throws IOException, InterruptedException {
         TrainingListener listener = workflow.listener();
         Law law = law(session);
         var launcher = new ProjectLauncher(session, owner, listener);
@@ -95,7 +95,7 @@ public record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
     }
 
     /** {@code --resume}: continues with the test rows that the original command saved. Anybody else only follows. */
-    public Report resume(Session session, ProcessId project, Supplier<Optional<SigningKey>> key)
+    public TrainingOutcome.Trained resume(Session session, ProcessId project, Supplier<Optional<SigningKey>> key)
             throws IOException, InterruptedException {
         ProjectState.Founded state = session.at(Freshness.RECENT).project(project);
         WorkingFolder.protect(folder(project));
@@ -217,7 +217,7 @@ public record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
                 settings.get(TrainOption.SEED));
     }
 
-    private Report follow(
+    private TrainingOutcome.Trained follow(
             Session session, ProcessId project, Optional<SigningKey> owner, ModelDelivery.LocalInputs inputs)
             throws IOException, InterruptedException {
         if (owner.isEmpty()) {

@@ -17,14 +17,13 @@ import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.TrainingOutcome;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.ConsolePaths;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -43,7 +42,7 @@ public final class FederatedTraining {
     }
 
     /** FED-21: every local check and the disclosure, without a key or a connection. */
-    public Report dryRun() throws IOException {
+    public TrainingOutcome.StudyPreviewed dryRun() throws IOException {
         StudyHistory history = setup.history(setup.written().members());
         setup.requirePrivacyChoice(history);
         Study study = setup.study(history);
@@ -53,14 +52,13 @@ public final class FederatedTraining {
                     study.settings().name(), study.members().size(), learner.rows());
             discloseAndCheck(study, learner);
             listener.info("dry run    nothing was sent or recorded");
-            Report report = describe(study).with("dry run", true).with("rows", learner.rows());
-            return fill(report, learner.preview().json())
-                    .with("budget", fill(new Report(), learner.spending().json()));
+            return new TrainingOutcome.StudyPreviewed(study, learner.rows(), learner.preview(), learner.spending());
         }
     }
 
     /** Connects only after every local check has passed. */
-    public Report run(SigningKey key, Supplier<Session> gateway) throws IOException, InterruptedException {
+    public TrainingOutcome.StudyFinished run(SigningKey key, Supplier<Session> gateway)
+            throws IOException, InterruptedException {
         FederationMember.requireMember(setup.written(), key.identity());
         setup.requirePrivacyChoice(setup.history(List.of(key.identity())));
         FederationMember.preload();
@@ -86,8 +84,8 @@ public final class FederatedTraining {
         }
     }
 
-    private Report takePart(Session session, SigningKey key, Study study, FederatedLearner learner)
-            throws InterruptedException {
+    private TrainingOutcome.StudyFinished takePart(
+            Session session, SigningKey key, Study study, FederatedLearner learner) throws InterruptedException {
         session.require(RulesFeature.FEDERATIONS);
         requireQuota(session, key, learner.maxUpload(study.quorum()).map(StudyQuota::new));
         Path folder = setup.workFolder(key.identity());
@@ -145,39 +143,28 @@ public final class FederatedTraining {
         learner.spending().requireAllowed();
     }
 
-    private static Report describe(Study study) {
-        return new Report()
-                .with("study", study.settings().name())
-                .with("members", study.members())
-                .with("protocol", study.settings().protocol().number());
-    }
-
-    private Report report(Study study, StudyResult result, FederationMember member, Path work) {
+    private TrainingOutcome.StudyFinished report(Study study, StudyResult result, FederationMember member, Path work) {
         listener.line("saved      %s", settings.get(TrainOption.OUT));
         if (!settings.has(TrainOption.FROM)) {
             listener.status("training on your rows alone, for comparison");
         }
         result.lines().forEach(listener::relay);
         listener.line("report     %s, with your own results; do not share it", result.saveOwnReport(work));
-        var report = describe(study)
-                .with("process", member.process())
-                .with("folder", settings.get(TrainOption.OUT))
-                .with("read only", member.readsOnly())
-                .with("bytes sent", member.bytesSent())
-                .with("bytes received", member.bytesReceived());
-        settings.find(TrainOption.TEST).ifPresent(test -> {
+        Optional<Double> testScore = settings.find(TrainOption.TEST).map(test -> {
             String metric = result.local().metric();
             double score = StudyResult.score(result.model(), test, settings.reading());
             listener.line("test       %s %s on %s", metric, Metric.format(metric, score), test);
-            report.with("test", score);
+            return score;
         });
         listener.endStatus();
-        return fill(report, result.json());
-    }
-
-    private static Report fill(Report report, Map<?, ?> values) {
-        values.forEach((name, value) ->
-                report.with(name.toString(), value instanceof Map<?, ?> nested ? fill(new Report(), nested) : value));
-        return report;
+        return new TrainingOutcome.StudyFinished(
+                study,
+                member.process(),
+                settings.get(TrainOption.OUT),
+                member.readsOnly(),
+                member.bytesSent(),
+                member.bytesReceived(),
+                testScore,
+                result);
     }
 }

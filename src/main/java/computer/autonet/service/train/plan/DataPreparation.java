@@ -16,8 +16,8 @@ import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.run.Refit;
 import computer.autonet.service.train.run.TrainWorkflow;
+import computer.autonet.support.Plural;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -170,7 +170,7 @@ public record DataPreparation(
                 Locale.ROOT,
                 "split      %,d examples for training in %s, %,d for validation%s%s",
                 data.trainingCount(),
-                Report.count(data.shards().size(), "shard"),
+                Plural.count(data.shards().size(), "shard"),
                 data.validation().count(),
                 data.test().isEmpty() ? "" : String.format(Locale.ROOT, ", %,d for testing", data.testCount()),
                 all.map(rows -> String.format(Locale.ROOT, "; after scoring, refitted on %,d", rows.trainingCount()))

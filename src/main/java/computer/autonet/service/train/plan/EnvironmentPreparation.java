@@ -24,8 +24,8 @@ import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.run.AnswerMonitor;
 import computer.autonet.service.train.run.TrainWorkflow;
+import computer.autonet.support.Plural;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -204,7 +204,7 @@ public final class EnvironmentPreparation {
                         Locale.ROOT,
                         "tasks      %,d for training in %s, %,d for validation%s",
                         tasks.training().size(),
-                        Report.count(tasks.levels(), "level"),
+                        Plural.count(tasks.levels(), "level"),
                         tasks.validation().size(),
                         tasks.test().isEmpty()
                                 ? ""
@@ -213,7 +213,7 @@ public final class EnvironmentPreparation {
                                         ", %,d for testing",
                                         tasks.test().size())),
                 "answers    " + settings.groupSize() + " for each task, of up to "
-                        + Report.count(settings.answerTokens(), "token")
+                        + Plural.count(settings.answerTokens(), "token")
                         + (settings.chat() ? ", in the chat template" : ""));
     }
 

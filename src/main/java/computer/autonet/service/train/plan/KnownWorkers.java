@@ -18,9 +18,9 @@ import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.solver.SolverState;
 import computer.autonet.service.train.OptionRules;
 import computer.autonet.service.train.search.SearchSpace;
+import computer.autonet.support.Plural;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -145,7 +145,7 @@ public record KnownWorkers(List<Amount> solvers, List<Amount> coordinators, Opti
         return IntStream.range(0, SPARE_PROJECTS)
                 .filter(more -> shortageNow(terms, trials + more + 1, law).isPresent())
                 .mapToObj(more -> "the workers can stake for "
-                        + (more == 0 ? "no further project" : "only " + Report.count(more, "further project"))
+                        + (more == 0 ? "no further project" : "only " + Plural.count(more, "further project"))
                         + " until their lock times end; fund them, or enact rules version 4, which reuses stakes")
                 .findFirst();
     }
@@ -160,14 +160,14 @@ public record KnownWorkers(List<Amount> solvers, List<Amount> coordinators, Opti
         long able = places(solvers, stake, 1);
         if (!solvers.isEmpty() && able < terms.solvers()) {
             return tooSmall(
-                    "the network has " + Report.count(able, "solver") + " that can stake " + stake.briefUp()
+                    "the network has " + Plural.count(able, "solver") + " that can stake " + stake.briefUp()
                             + " ATN, and a round needs " + terms.solvers(),
                     able == 0 ? "lower --budget, which lowers the stake" : "use --solvers " + able);
         }
         long seats = places(coordinators, terms.minimumStake(Role.COORDINATOR, law), 1);
         if (!coordinators.isEmpty() && seats < terms.coordinators()) {
             return tooSmall(
-                    "the network has " + Report.count(seats, "coordinator") + " that can stake, and a round needs "
+                    "the network has " + Plural.count(seats, "coordinator") + " that can stake, and a round needs "
                             + terms.coordinators(),
                     seats < OptionRules.MIN_COORDINATORS
                             ? "start or fund more coordinators"

@@ -7,9 +7,11 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.project.TaskProposers;
 import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.TrainingOutcome;
 import computer.autonet.service.train.search.SuccessiveHalving;
+import computer.autonet.support.Plural;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.output.Report;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -205,8 +207,8 @@ public final class TrainingEstimate {
                 : "a network is no faster with these options; it gains from more --solvers or --search, without --samples";
     }
 
-    /** Reports the estimate, and returns it for JSON. */
-    public Report report(TrainingListener listener, boolean hasBudget, Optional<UserError> refusal) {
+    /** Describes the estimate to the listener, and returns it. */
+    public TrainingOutcome.Estimate report(TrainingListener listener, boolean hasBudget, Optional<UserError> refusal) {
         long updates = (long) schedule.totalRounds() * job.solvers();
         Amount pay = quote.draft(job).updatePay(quote.law());
         listener.line("local      about %s on this machine, free of charge", duration(localMillis()));
@@ -223,13 +225,13 @@ public final class TrainingEstimate {
         listener.line(
                 "network    about %s, with --gateway and %s like this one on 20/100 Mbit links%s",
                 duration(networkMillis()),
-                Report.count(machines(), "solver machine"),
+                Plural.count(machines(), "solver machine"),
                 job.hasCheckers() ? "; half of their work is checking" : "");
         listener.line(
                 "cost       on a network at most %s ATN, of which a solver gets %s for each of %s%s",
                 quote.cost().briefUp(),
                 pay.brief(),
-                Report.count(updates, "update"),
+                Plural.count(updates, "update"),
                 hasBudget ? "" : "; this is an example, and --budget sets the price");
         if (job.mode() != TrainingJob.Mode.PLAIN
                 && job.bestRound().filter(best -> best.patience() > 0).isPresent()) {
@@ -250,27 +252,28 @@ public final class TrainingEstimate {
         refusal.map(UserError::getMessage)
                 .ifPresent(why -> listener.warning("the network would refuse this job: %s", why));
         listener.endStatus();
-        return new Report()
-                .with("local seconds", localMillis() / 1_000)
-                .with("one solver seconds", oneSolverMillis().map(millis -> millis / 1_000))
-                .with("network seconds", networkMillis() / 1_000)
-                .with("machines", machines())
-                .with("cost", quote.cost())
-                .with("reserve", quote.reserve())
-                .with("updates", updates)
-                .with("update pay", pay)
-                .with("proposer pay", quote.proposerPay())
-                .with("solver stake", quote.solverStake())
-                .with("speed", quote.ownSpeed())
-                .with("upload bytes", uploadBytes)
-                .with("network gains", networkGains())
-                .with("advice", advice())
-                .with("refusal", refusal.map(UserError::getMessage));
+        return new TrainingOutcome.Estimate(
+                Duration.ofSeconds(localMillis() / 1_000),
+                Duration.ofSeconds(networkMillis() / 1_000),
+                quote.cost(),
+                uploadBytes,
+                refusal.map(UserError::getMessage),
+                new TrainingOutcome.ProjectDetails(
+                        oneSolverMillis().map(Duration::ofMillis),
+                        machines(),
+                        quote.reserve(),
+                        updates,
+                        pay,
+                        quote.proposerPay(),
+                        quote.solverStake(),
+                        quote.ownSpeed(),
+                        networkGains(),
+                        advice()));
     }
 
     private static String describe(TrainingJob job) {
-        return Report.count(job.solvers(), "solver") + " and " + Report.count(job.rounds(), "round") + " of "
-                + Report.count(job.plan().steps(), "step");
+        return Plural.count(job.solvers(), "solver") + " and " + Plural.count(job.rounds(), "round") + " of "
+                + Plural.count(job.plan().steps(), "step");
     }
 
     public static String duration(long millis) {

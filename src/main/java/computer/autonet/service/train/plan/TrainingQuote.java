@@ -17,8 +17,8 @@ import computer.autonet.protocol.role.Role;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.search.SearchSpace;
 import computer.autonet.service.train.search.SuccessiveHalving;
+import computer.autonet.support.Plural;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.output.Report;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
@@ -195,7 +195,7 @@ public record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorke
                 "BUDGET_TOO_SMALL",
                 "--budget " + offer.budget() + " pays less than " + law.amount(Parameter.FIRST_PAYMENT)
                         + " ATN for each of "
-                        + Report.count((long) order.schedule().totalRounds() * terms.solvers(), "update"),
+                        + Plural.count((long) order.schedule().totalRounds() * terms.solvers(), "update"),
                 fewer.map(remedy -> remedy + ", or raise --budget").orElse("raise --budget")));
     }
 

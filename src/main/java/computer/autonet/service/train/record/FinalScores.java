@@ -11,9 +11,10 @@ import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.service.train.EvaluationJson;
+import computer.autonet.service.train.Figures;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.run.EncoderMonitor;
-import computer.autonet.terminal.output.Report;
+import computer.autonet.support.Plural;
 import java.util.List;
 import java.util.Optional;
 
@@ -98,7 +99,7 @@ public record FinalScores(
             return "";
         }
         var interval = ConfidenceInterval.ofProportion((double) Math.round(2 * accuracy * pairs) / 2, (double) pairs);
-        return " (" + Report.count(pairs, "preference pair") + "; 95% interval "
+        return " (" + Plural.count(pairs, "preference pair") + "; 95% interval "
                 + Metric.ACCURACY.format(interval.low()) + " to " + Metric.ACCURACY.format(interval.high()) + ")";
     }
 
@@ -114,9 +115,9 @@ public record FinalScores(
     }
 
     /** The {@code metrics} of the JSON result. */
-    public Report metrics(SavedModel model, Optional<EncoderMonitor> monitor) {
+    public Figures metrics(SavedModel model, Optional<EncoderMonitor> monitor) {
         String name = model.manifest().schema().metric().label();
-        Report metrics = new Report().with(name, value);
+        Figures metrics = new Figures().with(name, value);
         evaluation.map(EvaluationJson::new).ifPresent(json -> json.addMetrics(metrics, name));
         baselineLoss.ifPresent(before -> metrics.with("baseline " + name, before));
         monitor.ifPresent(known -> known.addResult(metrics, model.parameters()));

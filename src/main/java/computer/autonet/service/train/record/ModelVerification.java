@@ -1,5 +1,6 @@
 package computer.autonet.service.train.record;
 
+import computer.autonet.base.BlobId;
 import computer.autonet.ml.folder.ModelMismatch;
 import computer.autonet.ml.folder.Provenance;
 import computer.autonet.ml.folder.RecordedFolder;
@@ -10,7 +11,6 @@ import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +27,31 @@ public record ModelVerification(
         Path path, Map<InputRole, Path> files, Optional<String> encoding, int threads, TrainingListener listener) {
     private static final int LISTED_FILES = 20;
 
-    /** Returns the JSON result of {@code verify}. A difference is a result, and an unusable record or input an exception. */
-    public Report run() {
+    /** The verdict on a model folder. */
+    public sealed interface Verdict {}
+
+    /** @param problem the first thing that differs */
+    public record Differs(String problem) implements Verdict {}
+
+    /**
+     * @param files the number that the record names
+     * @param reproduction empty if only the files were checked
+     * @param notRecomputed the files of which only the digest is confirmed
+     */
+    public record Holds(
+            BlobId model,
+            Provenance.Origin origin,
+            int files,
+            Optional<Reproduction> reproduction,
+            List<String> notRecomputed,
+            List<String> notShown)
+            implements Verdict {}
+
+    /** @param base the URI of a base model from the Hub */
+    public record Reproduction(Optional<String> base, int rounds, long updates, RoundReport validation) {}
+
+    /** A difference is a result, and an unusable record or input an exception. */
+    public Verdict run() {
         new OptionRules(TrainSettings.DEFAULTS.with(TrainOption.THREADS, threads))
                 .requireRange(TrainOption.THREADS, 1, OptionRules.MAX_THREADS);
         if (!files.isEmpty() && !files.containsKey(InputRole.DATA)) {
@@ -36,33 +59,25 @@ public record ModelVerification(
                     "FLAG_MISSING", "the other inputs are read only together with the training data", "add --data");
         }
         try {
-            Report report = check(RecordedFolder.open(path));
+            Verdict verdict = check(RecordedFolder.open(path));
             listener.endStatus();
-            return report;
+            return verdict;
         } catch (ModelMismatch e) {
             listener.endStatus();
-            return new Report()
-                    .with("holds", false)
-                    .with("reproduced", false)
-                    .with("problem", String.valueOf(e.getMessage()));
+            return new Differs(String.valueOf(e.getMessage()));
         }
     }
 
     /** PROV-06. */
-    private Report check(RecordedFolder folder) {
+    private Holds check(RecordedFolder folder) {
         Provenance.Origin origin = folder.statement().provenance().origin();
         Optional<TrainingRecord> training =
                 folder.statement().provenance().training().map(TrainingRecord::parse);
-        var report = new Report()
-                .with("holds", true)
-                .with("reproduced", !files.isEmpty())
-                .with("model", folder.model().id())
-                .with("origin", origin.label())
-                .with("files", folder.statement().subjects().size());
+        Optional<Reproduction> reproduction = Optional.empty();
         List<String> notShown = new ArrayList<>();
         List<String> notRecomputed = List.copyOf(folder.statement().subjects().keySet());
         if (files.isEmpty()) {
-            report.with("shown", "the files are those that the record names");
+
             notShown.add(
                     "that the record is true: it is unsigned, and anyone who changes a file can change its digest");
             notShown.add("how the model was trained, or its metrics: "
@@ -74,19 +89,16 @@ public record ModelVerification(
             Retraining.Result retrained = new Retraining(
                             folder, new SuppliedInputs(record, files, encoding), listener, notShown::add)
                     .run(threads);
-            RoundReport result = retrained.validation();
+
             notRecomputed = retrained.notRecomputed();
-            report.with(
-                            "base",
-                            record.data()
-                                    .input(InputRole.BASE)
-                                    .map(RecordedData.Input::uri)
-                                    .filter(uri -> !uri.isEmpty()))
-                    .with("rounds", record.rounds().size())
-                    .with("updates", record.updateCount())
-                    .with("validation " + result.metric(), result.value())
-                    .with("validation loss", result.loss())
-                    .with("shown", "training on this data gives exactly this model and its validation metrics");
+            reproduction = Optional.of(new Reproduction(
+                    record.data()
+                            .input(InputRole.BASE)
+                            .map(RecordedData.Input::uri)
+                            .filter(uri -> !uri.isEmpty()),
+                    record.rounds().size(),
+                    record.updateCount(),
+                    retrained.validation()));
             notShown.add("who trained it and where, or the card's project, checks and pay");
             notShown.add(
                     "that the data is true, that every row was used, or that the seeds and updates were chosen fairly");
@@ -100,7 +112,13 @@ public record ModelVerification(
                     + String.join(", ", others.stream().limit(LISTED_FILES).toList())
                     + (others.size() > LISTED_FILES ? " and " + (others.size() - LISTED_FILES) + " more" : ""));
         }
-        return report.with("not recomputed", (Object) notRecomputed).with("not shown", (Object) notShown);
+        return new Holds(
+                folder.model().id(),
+                origin,
+                folder.statement().subjects().size(),
+                reproduction,
+                notRecomputed,
+                notShown);
     }
 
     private static UserError notRepeatable(Provenance.Origin origin) {

@@ -6,7 +6,7 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Sampling;
 import computer.autonet.protocol.project.TaskProposers;
 import computer.autonet.protocol.task.BestRound;
-import computer.autonet.terminal.output.Report;
+import computer.autonet.support.Plural;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -63,7 +63,7 @@ public record Oversight(
         Map<String, String> lines = new LinkedHashMap<>();
         if (patience > 0) {
             lines.put(
-                    "patience", "stops after " + Report.count(patience, "round") + " without a lower validation loss");
+                    "patience", "stops after " + Plural.count(patience, "round") + " without a lower validation loss");
         }
         lines.put(
                 "replay",

@@ -30,8 +30,8 @@ import computer.autonet.service.train.plan.MachineSpeed;
 import computer.autonet.service.train.plan.TrainingEstimate;
 import computer.autonet.service.train.plan.TrainingJob;
 import computer.autonet.support.Interruptibly;
+import computer.autonet.support.Plural;
 import computer.autonet.support.ProgressMeter;
-import computer.autonet.terminal.output.Report;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -69,8 +69,8 @@ record RecordReplay(
         listener.line(
                 "expected   %s for %s in %s",
                 expectedTime(first),
-                Report.count(record.updateCount(), "update"),
-                Report.count(record.rounds().size(), "round"));
+                Plural.count(record.updateCount(), "update"),
+                Plural.count(record.rounds().size(), "round"));
         listener.endStatus();
         SortedMap<Integer, RoundReport> curve = new TreeMap<>();
         Parameters base = initial.parameters();

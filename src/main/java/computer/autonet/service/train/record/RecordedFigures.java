@@ -1,15 +1,12 @@
 package computer.autonet.service.train.record;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.folder.ModelMismatch;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.service.train.EvaluationJson;
+import computer.autonet.service.train.Figures;
 import computer.autonet.service.train.run.EncoderMonitor;
-import computer.autonet.support.JsonMappers;
-import computer.autonet.terminal.output.Report;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,20 +22,16 @@ final class RecordedFigures {
     private RecordedFigures() {}
 
     static SortedMap<String, Double> of(FinalScores scores, SavedModel model, Optional<EncoderMonitor> monitor) {
-        Report result = new Report()
+        Figures result = new Figures()
                 .with("metrics", scores.metrics(model, monitor))
                 .with("evaluation", scores.evaluation().map(EvaluationJson::new).map(EvaluationJson::figures));
         SortedMap<String, Double> figures = new TreeMap<>();
-        try {
-            collect("", JsonMappers.JSON.readTree(result.json()), figures);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        collect("", result.json(), figures);
         return figures;
     }
 
     private static void collect(String pointer, JsonNode json, Map<String, Double> figures) {
-        if (json.isNumber()) {
+        if (json.isNumber() && Double.isFinite(json.doubleValue())) {
             figures.put(pointer, json.doubleValue());
         }
         json.forEachEntry((key, value) -> collect(pointer + "/" + key, value, figures));

@@ -10,7 +10,7 @@ import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.learning.Optimization;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
-import computer.autonet.terminal.output.Report;
+import computer.autonet.support.Plural;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -70,12 +70,12 @@ public record RecordedRecipe(
                 String.format(
                         Locale.ROOT,
                         "%s, %s, %s, learning rate %s, seed %d",
-                        Report.count(rounds, "round"),
+                        Plural.count(rounds, "round"),
                         (oversight.replay() == Oversight.Replayer.NOBODY ? "up to " : "")
-                                + Report.count(solvers, "solver"),
+                                + Plural.count(solvers, "solver"),
                         aggregation.appendsTrees()
-                                ? Report.count(steps, "boosting step")
-                                : Report.count(steps, "step") + " of " + batch + " examples",
+                                ? Plural.count(steps, "boosting step")
+                                : Plural.count(steps, "step") + " of " + batch + " examples",
                         fromMicros(learningRateMicros),
                         seed));
         optimiser().ifPresent(text -> lines.put("optimiser", text));

@@ -21,6 +21,7 @@ import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.TrainingOutcome;
 import computer.autonet.service.train.plan.TrainingOffer;
 import computer.autonet.service.train.plan.TrainingOrder;
 import computer.autonet.service.train.plan.TrainingQuote;
@@ -28,7 +29,6 @@ import computer.autonet.service.train.record.ModelDelivery;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +95,7 @@ final class CircleTraining {
         return " (" + offer.tag(order.fingerprint()) + ")";
     }
 
-    Report run(TrainWorkflow.Prepared prepared, TrainingOffer offer) throws IOException, InterruptedException {
+    TrainingOutcome run(TrainWorkflow.Prepared prepared, TrainingOffer offer) throws IOException, InterruptedException {
         String suffix = suffix(prepared.order(), offer);
         Optional<TrainingProposal> earlier = find(suffix);
         if (earlier.isPresent()) {
@@ -118,22 +118,22 @@ final class CircleTraining {
                         "resume     any member gets the model with train --resume %s",
                         proposal.id().brief());
                 listener.endStatus();
-                return new Report().with("proposal", proposal.id()).with("detached", true);
+                return new TrainingOutcome.Proposed(proposal.id());
             }
         }
         ProcessId project = proposal.awaitProject(workflow);
         ModelDelivery.LocalInputs inputs = prepared.inputs().with(launcher.modelCipher(project));
         listener.line("funded     by %s, which gets back what is not spent", circle.brief());
         listener.line("cancel     proposal create %s --title Stop --close-project %s", circle.brief(), project.brief());
-        Report result = settings.has(TrainOption.DETACH)
-                ? workflow.detach(session, project)
+        return settings.has(TrainOption.DETACH)
+                ? workflow.detach(session, project, Optional.of(proposal.id()))
                 : workflow.follow(
-                        session,
-                        project,
-                        inputs,
-                        new TrainingProgress(listener, System::currentTimeMillis),
-                        "let the members decide, with proposal create --resume-project or --close-project");
-        return result.with("proposal", proposal.id());
+                                session,
+                                project,
+                                inputs,
+                                new TrainingProgress(listener, System::currentTimeMillis),
+                                "let the members decide, with proposal create --resume-project or --close-project")
+                        .orderedBy(proposal.id());
     }
 
     /** The proposer's last proposal of this order, unless it failed or its project was closed early. Others could copy its title. */

@@ -11,10 +11,10 @@ import computer.autonet.port.training.TrainableModel;
 import computer.autonet.protocol.learning.EmbeddingStatistics;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.service.train.Figures;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -105,25 +105,25 @@ public final class EncoderMonitor {
                         : "; the encoder does not beat it");
     }
 
-    /** Adds the figures of a round's model, if it was measured. */
-    public Report addRound(Report report, RoundSummary round) {
+    /** The figures of a round's model; none if it was not measured. */
+    public Figures figures(RoundSummary round) {
         return round.model()
                 .map(measured::get)
-                .map(quality -> add(report, quality))
-                .orElse(report);
+                .map(quality -> add(new Figures(), quality))
+                .orElseGet(Figures::new);
     }
 
     /** Adds the figures of the final model and of the baselines. */
-    public Report addResult(Report report, Parameters parameters) {
-        return add(report, quality(parameters))
+    public Figures addResult(Figures figures, Parameters parameters) {
+        return add(figures, quality(parameters))
                 .with("baseline accuracy", untrained.accuracy())
                 .with("pixel accuracy", pixelAccuracy)
                 .with("baseline spread", untrained.statistics().spread())
                 .with("baseline effective rank", untrained.statistics().effectiveRank());
     }
 
-    private Report add(Report report, Quality quality) {
-        return report.with("accuracy", quality.accuracy())
+    private Figures add(Figures figures, Quality quality) {
+        return figures.with("accuracy", quality.accuracy())
                 .with("spread", quality.statistics().spread())
                 .with("effective rank", quality.statistics().effectiveRank())
                 .with("collapsed", isCollapsed(quality));

@@ -3,7 +3,6 @@ package computer.autonet.service.train.run;
 import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.engine.batch.BatchPolicy;
@@ -31,11 +30,11 @@ import computer.autonet.service.batch.BatchPurchase;
 import computer.autonet.service.batch.EarlierPurchases;
 import computer.autonet.service.batch.SoldWork;
 import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainingOutcome;
 import computer.autonet.service.train.plan.JobPlanner;
 import computer.autonet.service.train.plan.TrainingOrder;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -63,7 +62,7 @@ public record FeatureTraining(
     /** For the features of other data sets: about seven million rows of 384 values. */
     private static final long MAX_SAVED_BYTES = 10L << 30;
 
-    public Report run(Path source) throws IOException, InterruptedException {
+    public TrainingOutcome.Trained run(Path source) throws IOException, InterruptedException {
         var planner = JobPlanner.local(options.local());
         TrainWorkflow.Prepared prepared = workflow.currentOrPrevious(
                 reading -> reading.prepare(source, planner, JobPlanner.Scaling.ON),
@@ -77,8 +76,13 @@ public record FeatureTraining(
                         "--buy-features needs a frozen text encoder or image backbone, which this "
                                 + initial.manifest().family() + " model lacks",
                         "use a pretrained --model without --lora, or leave out --buy-features"));
-        var report = new Report();
-        Path file = obtain(encoder, prepared.order().first().data(), report);
+        Path file;
+        Optional<TrainingOutcome.Purchase> purchase;
+        try (var rows = new RowSpool()) {
+            WorkingFolder.create(options.folder());
+            file = featureFile(encoder, prepared.order().first().data(), rows);
+            purchase = obtain(encoder, rows, file);
+        }
         FeatureFile.retain(file, MAX_SAVED_BYTES)
                 .forEach(old -> workflow.listener().line("deleted    %s, the least recently used features", old));
         try (var features = new FeatureFile(file, encoder.width())) {
@@ -90,17 +94,13 @@ public record FeatureTraining(
             });
             BoughtFeatures bought = features.summary();
             workflow.listener().info(bought.line());
-            Report result = withJournal(journal(prepared.order(), features))
+            TrainingOutcome.Trained result = withJournal(journal(prepared.order(), features))
                     .embedded(
                             new TrainWorkflow.Prepared(
                                     prepared.order(), prepared.inputs().with(bought)),
                             planner);
             return result.with(
-                    "features",
-                    report.with("rows", bought.rows())
-                            .with("checked", bought.checked())
-                            .with("reads", features.hits())
-                            .with("computed here", features.misses()));
+                    new TrainingOutcome.FeatureUse(file, purchase, bought, features.hits(), features.misses()));
         }
     }
 
@@ -162,27 +162,27 @@ public record FeatureTraining(
                 new TrainWorkflow.Locations(given.out(), given.test(), Optional.of(journal), given.probe()));
     }
 
-    /** The file with the features, which are bought unless an earlier run has saved them. */
-    private Path obtain(BaseFunctions.Encoder encoder, ImportedData data, Report report) throws IOException {
-        try (var rows = new RowSpool()) {
-            WorkingFolder.create(options.folder());
-            Path file = featureFile(encoder, data, rows);
-            report.with("file", file);
-            if (FeatureFile.isComplete(file, rows.count(), encoder.width())) {
-                workflow.listener().line("purchase   none: the features are in %s", file);
-                report.with("cost", Amount.ZERO);
-                return file;
-            }
-            JsonNode purchase = JSON.readTree(buy(encoder, rows, file).json());
+    /** Buys the features, unless an earlier run has saved them in the file. */
+    private Optional<TrainingOutcome.Purchase> obtain(BaseFunctions.Encoder encoder, RowSpool rows, Path file)
+            throws IOException {
+        if (FeatureFile.isComplete(file, rows.count(), encoder.width())) {
+            workflow.listener().line("purchase   none: the features are in %s", file);
+            return Optional.empty();
+        }
+        workflow.listener().status("buying the features");
+        try (Session session = options.settings().get(TrainOption.GATEWAY).get()) {
+            JsonNode purchase = JSON.readTree(new BatchPurchase(session, order, workflow.listener()::relay)
+                    .buy(work(encoder, rows), rows, bought -> FeatureFile.write(file, bought))
+                    .json());
             workflow.listener()
                     .line(
                             "purchase   %s ATN; %s",
                             purchase.required("cost").asText(),
                             purchase.required("assurance").asText());
-            report.with("cost", purchase.required("cost").asText())
-                    .with("market", purchase.required("market").asText())
-                    .with("repeated", purchase.required("repeated").asLong());
-            return file;
+            return Optional.of(new TrainingOutcome.Purchase(
+                    purchase.required("cost").asText(),
+                    purchase.required("market").asText(),
+                    purchase.required("repeated").asLong()));
         }
     }
 
@@ -226,13 +226,5 @@ public record FeatureTraining(
                 encoder.local(),
                 format,
                 () -> MarketModelLoader.open(model.manifest(), model.parameters(blobs), blobs, threads));
-    }
-
-    private Report buy(BaseFunctions.Encoder encoder, RowSpool rows, Path file) {
-        workflow.listener().status("buying the features");
-        try (Session session = options.settings().get(TrainOption.GATEWAY).get()) {
-            return new BatchPurchase(session, order, workflow.listener()::relay)
-                    .buy(work(encoder, rows), rows, bought -> FeatureFile.write(file, bought));
-        }
     }
 }

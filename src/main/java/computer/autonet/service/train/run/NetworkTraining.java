@@ -14,6 +14,7 @@ import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.TrainingOutcome;
 import computer.autonet.service.train.plan.AutoEncoderChoice;
 import computer.autonet.service.train.plan.JobPlanner;
 import computer.autonet.service.train.plan.KnownWorkers;
@@ -26,10 +27,10 @@ import computer.autonet.service.train.plan.TrainingOrder;
 import computer.autonet.service.train.plan.TrainingQuote;
 import computer.autonet.service.train.search.SearchDefaults;
 import computer.autonet.support.Interruptibly;
+import computer.autonet.support.Plural;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CourtChoice;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +43,7 @@ import java.util.stream.Stream;
 /** Orders a training from a network that others run, or estimates it. */
 public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings, List<Identity> members) {
 
-    public Report run(Session session, SigningKey owner) throws IOException, InterruptedException {
+    public TrainingOutcome run(Session session, SigningKey owner) throws IOException, InterruptedException {
         return settled(() -> session.await(session.client().law())).runSettled(session, owner);
     }
 
@@ -54,7 +55,7 @@ public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings s
         return new NetworkTraining(workflow, data, encoderChoice().settle(law), members);
     }
 
-    private Report runSettled(Session session, SigningKey owner) throws IOException, InterruptedException {
+    private TrainingOutcome runSettled(Session session, SigningKey owner) throws IOException, InterruptedException {
         var launcher = new ProjectLauncher(session, owner, workflow.listener());
         if (settings.has(TrainOption.CIRCLE)) {
             var circle = new CircleTraining(workflow, settings, launcher);
@@ -85,7 +86,8 @@ public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings s
                 settings.isConfidential());
     }
 
-    private Report run(ProjectLauncher launcher, TrainingOffer offer) throws IOException, InterruptedException {
+    private TrainingOutcome run(ProjectLauncher launcher, TrainingOffer offer)
+            throws IOException, InterruptedException {
         TrainingListener listener = workflow.listener();
         Session session = launcher.session();
         SigningKey owner = launcher.owner();
@@ -116,7 +118,7 @@ public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings s
                     "public     the name, who takes part, pay, metrics, sizes, hashes, the model's shape and settings,"
                             + " class counts if weighted, and a numeric label's mean and scale");
         }
-        String access = members.isEmpty() ? "public" : "encrypted to " + Report.count(members.size(), "member");
+        String access = members.isEmpty() ? "public" : "encrypted to " + Plural.count(members.size(), "member");
         if (prepared.order().isSearch()) {
             listener.line("funded     rung by rung, with at most %s ATN; the data is %s", offer.budget(), access);
             return workflow.search(
@@ -133,7 +135,7 @@ public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings s
                                 .paid(project)
                                 .briefUp() + " ATN; the data is " + access);
         return settings.has(TrainOption.DETACH)
-                ? workflow.detach(session, project)
+                ? workflow.detach(session, project, Optional.empty())
                 : workflow.follow(session, project, prepared.inputs());
     }
 
@@ -270,7 +272,7 @@ public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings s
     }
 
     /** Only reads from the network. Without one, it assumes default protocol parameters and enough workers. */
-    public Report estimate(Optional<Session> session) {
+    public TrainingOutcome.Estimate estimate(Optional<Session> session) {
         Law law = session.map(open -> open.await(open.client().law())).orElseGet(EmbeddedNetwork::defaultLaw);
         var planner = new JobPlanner(SearchDefaults.onNetwork(encoderChoice().settle(() -> law)));
         TrainingOrder order = workflow.prepare(data, planner, scaling(law)).order();

@@ -26,12 +26,12 @@ import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.bounty.BountyShares;
 import computer.autonet.service.train.record.RecordedRound;
 import computer.autonet.service.work.RoundRemarks;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.BountyText;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.ProjectClosing;
 import computer.autonet.terminal.ProjectStatus;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -150,7 +150,7 @@ public final class ProjectFollower {
                     "stopped    the loss has not improved since round %d; the unspent budget is returned, with %s ATN for %s",
                     run.result().round(),
                     terms.reward().share(skipped, 1).twoDecimals(),
-                    Report.count(skipped, "unused round"));
+                    Plural.count(skipped, "unused round"));
         } else if (history.state().hasRoundsLeft()) {
             listener.line(
                     "closed     after %d of %d rounds; the unspent budget is returned",

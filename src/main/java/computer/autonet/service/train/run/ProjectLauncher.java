@@ -36,11 +36,11 @@ import computer.autonet.service.train.plan.TrainingOffer;
 import computer.autonet.service.train.plan.TrainingOrder;
 import computer.autonet.service.train.plan.TrainingQuote;
 import computer.autonet.support.Interruptibly;
+import computer.autonet.support.Plural;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.ReportNotice;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -280,7 +280,7 @@ public record ProjectLauncher(Session session, SigningKey owner, TrainingListene
             throw new UserError(
                     "COURT_UNFIT",
                     "only members can judge a challenge of an encrypted model, and the court has "
-                            + Report.count(outsiders.size(), "other juror") + ", such as " + outsiders.get(0),
+                            + Plural.count(outsiders.size(), "other juror") + ", such as " + outsiders.get(0),
                     "add its jurors to --member, name another --court, or leave it out so that checkers replay");
         }
     }

@@ -19,9 +19,9 @@ import computer.autonet.service.train.plan.BoostingSchedule;
 import computer.autonet.service.train.record.RecordedRecipe;
 import computer.autonet.service.train.record.RecordedRound;
 import computer.autonet.support.Interruptibly;
+import computer.autonet.support.Plural;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.output.Report;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,7 +78,7 @@ public record Refit(
         long steps = trees ? recipe.steps() : (recipe.steps() * all.trainingCount() - 1) / projectExamples + 1;
         listener.line(
                 "refit      %s on all %,d examples, on this machine; the scores are those from before",
-                Report.count(count, "round"), all.trainingCount());
+                Plural.count(count, "round"), all.trainingCount());
         listener.status("refitting the model");
         Trainer local = trainer.withBlobs(start.frozenSource());
         Parameters model = start.parameters();

@@ -33,6 +33,7 @@ import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.TrainingOutcome;
 import computer.autonet.service.train.TrainingResult;
 import computer.autonet.service.train.plan.DataCoverage;
 import computer.autonet.service.train.plan.DataPreparation;
@@ -54,7 +55,6 @@ import computer.autonet.support.JsonMappers;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.ReportNotice;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,7 +67,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The steps of {@code train}: import the data, run or follow the project, and deliver the model. Returns the JSON result. */
+/** The steps of {@code train}: import the data, run or follow the project, and deliver the model. */
 public record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer trainer, Locations locations) {
     /** The user's {@code --out}, {@code --test}, {@code --data-dir} and {@code --probe}. */
     public record Locations(Path out, Optional<Path> test, Optional<Path> dataDir, Optional<Path> probe) {
@@ -277,7 +277,7 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
         return images.map(sample -> new EncoderMonitor(initial.open(1), seed, sample, probe));
     }
 
-    public Report embedded(Path path, JobPlanner planner) throws IOException, InterruptedException {
+    public TrainingOutcome.Trained embedded(Path path, JobPlanner planner) throws IOException, InterruptedException {
         Prepared prepared = earlierRun(path, planner, LegacyRuns.inFolders(locations.dataDir()), this::hasJournal)
                 .orElseGet(() -> currentOrPrevious(
                         workflow -> workflow.prepare(path, planner, JobPlanner.Scaling.ON),
@@ -300,7 +300,7 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
                         .orElseGet(() -> Provenance.of(Provenance.Origin.SOLVER_DATA)));
     }
 
-    Report embedded(Prepared prepared, JobPlanner planner) throws IOException, InterruptedException {
+    TrainingOutcome.Trained embedded(Prepared prepared, JobPlanner planner) throws IOException, InterruptedException {
         requireReplaceable(prepared.inputs());
         Path folder = locations.runFolder(prepared.order().fingerprint());
         listener.info("network    embedded, paid in test tokens; journal in " + folder);
@@ -325,7 +325,7 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
     }
 
     /** Runs the launched trials to their end. Only the winner is measured on the test set. */
-    Report search(
+    TrainingOutcome.Trained search(
             ProjectLauncher launcher,
             Prepared prepared,
             List<ProcessId> projects,
@@ -347,21 +347,18 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
                         prepared.inputs().startingFrom(winner.job().initial()),
                         projects);
         result.report(listener);
-        return search.addTo(result.json());
+        return new TrainingOutcome.Trained(result, Optional.of(search));
     }
 
-    Report detach(Session session, ProcessId project) {
+    TrainingOutcome.Detached detach(Session session, ProcessId project, Optional<ProcessId> proposal) {
         ProjectTerms terms = announce(session, project, false);
         ReportNotice.warnings(session, project).forEach(text -> listener.warning("%s", text));
         listener.endStatus();
-        return new Report()
-                .with("project", project)
-                .with("detached", true)
-                .with("escape probability", terms.escapeProbability());
+        return new TrainingOutcome.Detached(project, terms, proposal);
     }
 
     /** @param reader asked for a key only if the project is confidential */
-    public Report resume(Session session, ProcessId project, Supplier<Optional<SigningKey>> reader)
+    public TrainingOutcome.Trained resume(Session session, ProcessId project, Supplier<Optional<SigningKey>> reader)
             throws IOException, InterruptedException {
         ProjectCiphers ciphers = session.await(ProjectCiphers.unlock(
                 session.client(),
@@ -421,7 +418,7 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
     }
 
     /** Follows a project on a remote network. */
-    public Report follow(Session session, ProcessId project, ModelDelivery.LocalInputs inputs)
+    public TrainingOutcome.Trained follow(Session session, ProcessId project, ModelDelivery.LocalInputs inputs)
             throws IOException, InterruptedException {
         return follow(
                 session,
@@ -433,7 +430,7 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
     }
 
     /** @param afterPause tells the user what to do if the project pauses */
-    public Report follow(
+    public TrainingOutcome.Trained follow(
             Session session,
             ProcessId project,
             ModelDelivery.LocalInputs inputs,
@@ -481,11 +478,12 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
                         "check the id and the gateway, then repeat the command"));
     }
 
-    private Report deliver(Session session, ProjectFollower.Finished run, ModelDelivery.LocalInputs inputs, Path folder)
+    private TrainingOutcome.Trained deliver(
+            Session session, ProjectFollower.Finished run, ModelDelivery.LocalInputs inputs, Path folder)
             throws IOException {
         TrainingResult result = new ModelDelivery(session, trainer, listener, locations.out(), folder)
                 .deliver(run, inputs, List.of(run.project()));
         result.report(listener);
-        return result.json();
+        return new TrainingOutcome.Trained(result, Optional.empty());
     }
 }

@@ -10,9 +10,9 @@ import computer.autonet.service.train.run.ProjectLauncher;
 import computer.autonet.service.train.run.ReportWatch;
 import computer.autonet.service.train.run.TimeLeft;
 import computer.autonet.service.train.run.TrainingProgress;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -71,7 +71,7 @@ public final class ModelSearch {
             listener.line(
                     "rung       %s, for %s: %s",
                     rounds,
-                    Report.count(promoted.size(), "trial"),
+                    Plural.count(promoted.size(), "trial"),
                     promoted.stream()
                             .map(SearchTrial::number)
                             .sorted()
@@ -158,7 +158,7 @@ public final class ModelSearch {
                         "%s%s: %s left; trial %d: %s",
                         goal,
                         estimate(),
-                        Report.count(awaited.size(), "trial"),
+                        Plural.count(awaited.size(), "trial"),
                         awaited.get(0).number(),
                         ProjectFollower.describe(
                                 session, awaited.get(0).history().state()));

@@ -9,8 +9,8 @@ import computer.autonet.service.train.plan.BoostingSchedule;
 import computer.autonet.service.train.plan.JobPlanner;
 import computer.autonet.service.train.plan.TrainingJob;
 import computer.autonet.service.train.plan.TrainingOrder;
+import computer.autonet.support.Plural;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.output.Report;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -45,13 +45,13 @@ public final class SearchSpace {
         if (examples < trials.size()) {
             throw new UserError(
                     "DATASET_TOO_SMALL",
-                    Report.count(examples, "validation example") + " cannot rank " + count + " trials",
+                    Plural.count(examples, "validation example") + " cannot rank " + count + " trials",
                     remedy(examples) + ", or add data");
         }
         if (trials.size() < count) {
             throw new UserError(
                     "FLAG_INVALID",
-                    "the given options leave only " + Report.count(trials.size(), "distinct trial"),
+                    "the given options leave only " + Plural.count(trials.size(), "distinct trial"),
                     remedy(trials.size()) + ", or leave out --learning-rate"
                             + (standard.growsTrees() ? "" : " or --batch"));
         }

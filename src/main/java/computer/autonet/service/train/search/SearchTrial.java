@@ -63,7 +63,7 @@ public final class SearchTrial {
         readLog();
     }
 
-    int number() {
+    public int number() {
         return number;
     }
 

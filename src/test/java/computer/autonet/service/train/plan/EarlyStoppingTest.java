@@ -3,6 +3,7 @@ package computer.autonet.service.train.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.api.OutcomeJson;
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.train.TrainRuns;
@@ -16,7 +17,6 @@ import computer.autonet.protocol.task.BestRound;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.run.EmbeddedNetwork;
 import computer.autonet.service.train.run.TrainWorkflow;
-import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,8 +96,7 @@ class EarlyStoppingTest {
                     new EmbeddedNetwork(folder.resolve("run"), prepared.order(), role -> trainer, WorkListener.NONE)) {
                 ProcessId project = network.start(listener).get(0);
                 Session session = network.session();
-                JsonNode result = JsonMappers.JSON.readTree(
-                        workflow.follow(session, project, prepared.inputs()).json());
+                JsonNode result = OutcomeJson.of(workflow.follow(session, project, prepared.inputs()));
                 int best = result.get("resultRound").asInt();
                 JsonNode rounds = result.get("rounds");
 

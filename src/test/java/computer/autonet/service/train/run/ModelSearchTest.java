@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.api.OutcomeJson;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -19,7 +20,6 @@ import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.plan.JobPlanner;
 import computer.autonet.service.train.plan.PenguinOrders;
 import computer.autonet.service.train.plan.TrainingOrder;
-import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.Session;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -70,9 +70,8 @@ class ModelSearchTest {
                     new EmbeddedNetwork(folder.resolve("run"), prepared.order(), role -> trainer, WorkListener.NONE)) {
                 ProjectLauncher launcher = network.launcher(listener);
                 List<ProcessId> projects = network.start(listener);
-                JsonNode result = JsonMappers.JSON.readTree(
-                        workflow.search(launcher, prepared, projects, new TrainingProgress(listener, () -> 0), folder)
-                                .json());
+                JsonNode result = OutcomeJson.of(
+                        workflow.search(launcher, prepared, projects, new TrainingProgress(listener, () -> 0), folder));
 
                 assertSelectedByValidation(result);
                 assertPaidOnce(launcher, projects);
