@@ -157,7 +157,7 @@ public final class DataFile {
     private boolean ignoresGivenEncoding() throws IOException {
         if (options.encoding().isEmpty()
                 || options.rowByRow()
-                || options.revision().isAtLeast(ReaderRevision.SIXTH)) {
+                || options.revision().has(ReaderFeature.STRICT_ENCODING)) {
             return false;
         }
         try (var text = new BufferedReader(new InputStreamReader(open(), StandardCharsets.UTF_8.newDecoder()))) {

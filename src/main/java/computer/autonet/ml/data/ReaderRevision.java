@@ -1,19 +1,23 @@
 package computer.autonet.ml.data;
 
-/** The releases' ways to read and encode data. Saved models, interrupted trainings and running studies keep theirs. */
+/** The releases' ways to read and encode data. Saved models, their records and running studies keep theirs. {@link ReaderFeature} lists the differences. */
 public enum ReaderRevision {
-    /** Release aea9c0ea. */
+    /** Release 0.2. */
     FIRST,
-    /** Release d98cdfe3. */
+    /** Release 0.3. */
     SECOND,
-    /** Adds durations, time zones, infinities, merged cells and totals. */
+    /** Release 0.4. */
     THIRD,
-    /** Release 0.5. It reads cells as the third does, and differs in how a training splits them and infers its label. Chats may have tools, ratings and preferences. */
+    /** Release 0.5. */
     FOURTH,
-    /** Release 0.6. Reads tags from vectors of zeros and ones, a reply's reasoning, and tool calls without the padding of columnar files. */
+    /** Release 0.6. */
     FIFTH,
-    /** Stores no identifiers or rare values, reads long texts whole, and applies the remedies that earlier revisions only suggest. */
+    /** The revision of new trainings. */
     SIXTH;
+
+    public boolean has(ReaderFeature feature) {
+        return compareTo(feature.since) >= 0;
+    }
 
     public boolean isAtLeast(ReaderRevision other) {
         return compareTo(other) >= 0;
@@ -21,7 +25,7 @@ public enum ReaderRevision {
 
     /** The rows in which a value must occur before a model stores it, or its mean label (DATA-43). */
     public int minStoredRows() {
-        return isAtLeast(SIXTH) ? 5 : 1;
+        return has(ReaderFeature.WITHHELD_VALUES) ? 5 : 1;
     }
 
     /** Whether it reads cells as the latest revision does. */

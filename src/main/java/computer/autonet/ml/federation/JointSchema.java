@@ -1,5 +1,6 @@
 package computer.autonet.ml.federation;
 
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ValueAdjustment;
 import computer.autonet.ml.data.dataset.MemberTable;
@@ -91,7 +92,7 @@ final class JointSchema {
         }
         rows = moments.rows();
         label = bounded.stream().skip(inputs).findFirst();
-        if (target instanceof NumberTarget && table.revision().isCurrent()) {
+        if (target instanceof NumberTarget && table.revision().has(ReaderFeature.CLOCK_FORMATS)) {
             formats.put(target.column(), table.jointFormat(CellKind.NUMBER, false));
         }
         preprocessing = new Preprocessing(

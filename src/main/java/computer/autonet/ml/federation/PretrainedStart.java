@@ -1,5 +1,6 @@
 package computer.autonet.ml.federation;
 
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.dataset.MemberTable;
@@ -59,7 +60,7 @@ record PretrainedStart(ModelManifest manifest, Map<String, byte[]> frozen, Map<S
                 length(study, TEXT_TOKENS, Math.min(TextTokenizer.MAX_TOKENS, encoder.maxTokens())));
         Map<String, byte[]> files = new HashMap<>(encoder.textFiles());
         var formats = new TreeMap<String, ColumnFormat>();
-        if (target instanceof Preprocessing.NumberTarget && revision.isCurrent()) {
+        if (target instanceof Preprocessing.NumberTarget && revision.has(ReaderFeature.CLOCK_FORMATS)) {
             formats.put(target.column(), MemberTable.jointFormat(CellKind.NUMBER, false, revision));
         }
         files.put(

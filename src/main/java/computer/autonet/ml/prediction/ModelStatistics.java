@@ -3,6 +3,7 @@ package computer.autonet.ml.prediction;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.folder.ModelFolder;
@@ -72,7 +73,8 @@ public record ModelStatistics(
                 table.map(columns -> ColumnStatistics.ranges(columns, training)).orElseGet(TreeMap::new);
         // PROV-04: the file of an earlier release's training is recomputed as it was written.
         ReaderRevision reader = preprocessing.reader();
-        SortedMap<String, Integer> gaps = table.filter(any -> reader != null && reader.isAtLeast(ReaderRevision.SIXTH))
+        SortedMap<String, Integer> gaps = table.filter(
+                        any -> reader != null && reader.has(ReaderFeature.GAP_STATISTICS))
                 .map(columns -> ColumnStatistics.gaps(columns, training))
                 .orElse(null);
         List<EncodedExamples> known = training.isEmpty() ? validation : training;

@@ -1,6 +1,7 @@
 package computer.autonet.ml.selection;
 
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataKind;
 import computer.autonet.ml.hub.PretrainedBackbone;
@@ -54,7 +55,7 @@ public record AutoModel(String model, String description, Optional<Download> dow
 
     /** The choice of the release with that revision, whose runs and records keep it. */
     static AutoModel of(DataKind kind, ReaderRevision revision) {
-        return kind == DataKind.UNLABELLED_IMAGES && !revision.isAtLeast(ReaderRevision.FIFTH)
+        return kind == DataKind.UNLABELLED_IMAGES && !revision.has(ReaderFeature.CONV_JEPA_DEFAULT)
                 ? encoder(JepaFamily.NAME)
                 : of(kind);
     }

@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.column;
 
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
@@ -158,7 +159,7 @@ public final class CellInterpreter {
                 || (dates.timeOnly()
                         && Objects.requireNonNullElse(dates.offsets(), List.<Integer>of()).stream()
                                 .allMatch(offset -> offset == 0));
-        return revision.isCurrent() && applies ? reader.read(row) : Optional.empty();
+        return revision.has(ReaderFeature.DURATIONS) && applies ? reader.read(row) : Optional.empty();
     }
 
     private double readDate(TableRow row, String cell, ColumnFormat.Dates dates) {
@@ -296,7 +297,7 @@ public final class CellInterpreter {
                 throw refusal(row, "has no unit of time, unlike other rows", "write it like 1:05:30");
             }
             notes.add("without a unit of time, read as seconds", row);
-        } else if (revision.isCurrent()
+        } else if (revision.has(ReaderFeature.DURATIONS)
                 && usualSize.isPresent()
                 && DurationText.unit(format.unit()).isPresent()) {
             notes.add("without a unit, read in " + Cells.quote(format.unit()), row);
@@ -315,7 +316,7 @@ public final class CellInterpreter {
 
     private boolean isMissingWord(String cell) {
         return MissingWords.contains(cell)
-                || (revision.isCurrent() && MissingWords.isInfinity(cell))
+                || (revision.has(ReaderFeature.INFINITIES) && MissingWords.isInfinity(cell))
                 || format.missingWords().contains(cell.toLowerCase(Locale.ROOT));
     }
 

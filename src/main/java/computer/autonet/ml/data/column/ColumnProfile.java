@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.column;
 
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
@@ -117,7 +118,7 @@ public final class ColumnProfile {
     }
 
     private void classify(long line, String cell, CellType type) {
-        boolean duration = revision.isCurrent() && durations.add(cell, type);
+        boolean duration = revision.has(ReaderFeature.DURATIONS) && durations.add(cell, type);
         Optional<Quantity> number = Quantity.of(cell, type, revision);
         if (number.isPresent() && number.get().isPlain() && numbers.add(line, cell, number.get())) {
             // Numbers such as 20240131 are dates only if all are.
@@ -129,7 +130,7 @@ public final class ColumnProfile {
             }
             return;
         }
-        if (revision.isCurrent() && MissingWords.isInfinity(cell)) {
+        if (revision.has(ReaderFeature.INFINITIES) && MissingWords.isInfinity(cell)) {
             infinities++;
             placeholders++;
             return;
@@ -247,7 +248,7 @@ public final class ColumnProfile {
      */
     public boolean hasUnlistedRemarks() {
         int listed = storedMissingWords().size();
-        if (!revision.isAtLeast(ReaderRevision.SIXTH) || words.size() == listed) {
+        if (!revision.has(ReaderFeature.REMARKS) || words.size() == listed) {
             return false;
         }
         return listed < missingWords().size()
@@ -268,7 +269,7 @@ public final class ColumnProfile {
     }
 
     private boolean hasVariedNumbers() {
-        return revision.isAtLeast(ReaderRevision.SIXTH)
+        return revision.has(ReaderFeature.REMARKS)
                 && numbers.distinct() > MANY_VALUES
                 && !numbers.hasCodes()
                 && !hasLetterCodes();
@@ -276,7 +277,7 @@ public final class ColumnProfile {
 
     /** The same for dates. */
     public boolean isDatesWithRemarks() {
-        return revision.isAtLeast(ReaderRevision.SIXTH)
+        return revision.has(ReaderFeature.REMARKS)
                 && wordings == texts.count()
                 && dates.count() * 5 > present
                 && looksLikeDates(true);

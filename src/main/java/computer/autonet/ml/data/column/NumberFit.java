@@ -1,6 +1,6 @@
 package computer.autonet.ml.data.column;
 
-import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
 import java.math.BigDecimal;
@@ -56,7 +56,7 @@ public final class NumberFit {
             TableFile table, int index, ColumnProfile column, ColumnFormat format, boolean label, boolean literal) {
         this.format = format;
         this.label = label;
-        hidesExtremes = table.revision().isAtLeast(ReaderRevision.SIXTH);
+        hidesExtremes = table.revision().has(ReaderFeature.WITHHELD_VALUES);
         notes = new ColumnNotes(table, index);
         reader = new CellInterpreter(table, index, format, notes, OptionalDouble.empty());
         boolean date = format.dates() != null;

@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.column;
 
 import com.fasterxml.jackson.core.io.NumberOutput;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
@@ -104,7 +105,8 @@ record Quantity(String digits, int exponent, String unit, boolean bound, boolean
     }
 
     static boolean hasOrdinaryDigits(String cell, ReaderRevision revision) {
-        return !revision.isCurrent() || !RAISED_DIGIT.matcher(cell).find();
+        return !revision.has(ReaderFeature.RAISED_DIGITS)
+                || !RAISED_DIGIT.matcher(cell).find();
     }
 
     private static Optional<Quantity> parse(String cell) {

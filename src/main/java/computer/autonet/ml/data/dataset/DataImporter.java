@@ -6,6 +6,7 @@ import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.FileOptions;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.dataset.advice.LabelAdvice;
@@ -127,7 +128,7 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
      * time that were found (DATA-33).
      */
     public <T> T withSplit(SplitOptions splitting, SplitChoice choice, Function<DataImporter, T> reading) {
-        boolean adapting = choice == SplitChoice.AUTO && options().revision().isAtLeast(ReaderRevision.SIXTH);
+        boolean adapting = choice == SplitChoice.AUTO && options().revision().has(ReaderFeature.ADAPTIVE_SPLIT);
         List<ScoreCaveat.Remedy> remedies;
         try {
             return reading.apply(new DataImporter(scratch, sources.with(options(), splitting), progress, adapting));
@@ -243,7 +244,7 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
 
     /** Adds ranks and label means to a new model's encoding where trees need them. Use {@link DataAnalysis#fittedOn} after the split. */
     public DataAnalysis forTrees(DataAnalysis data) {
-        return options().revision().isCurrent() ? new TreeEncoding(data, progress).apply() : data;
+        return options().revision().has(ReaderFeature.TREE_ENCODING) ? new TreeEncoding(data, progress).apply() : data;
     }
 
     /** Reports the categories that a new model loses without {@link #forTrees}. */
@@ -287,7 +288,7 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
 
     /** The same for a new training that starts from that model. A language model may go on with preference pairs. */
     public DataAnalysis analyzeToContinue(Path path, Map<String, byte[]> preprocessing) {
-        return options().revision().isAtLeast(ReaderRevision.FOURTH)
+        return options().revision().has(ReaderFeature.CHAT_FEEDBACK)
                         && Preprocessing.from(preprocessing).input() instanceof Preprocessing.CorpusInput
                 ? sources.continueCorpus(path, preprocessing)
                 : analyze(path, preprocessing);
@@ -339,7 +340,7 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
         RecordLayout layout = RecordLayout.of(data.preprocessing());
         if (layout.inputs().isEmpty()
                 || splitting().timeColumn().isPresent()
-                || !options().revision().isAtLeast(ReaderRevision.FOURTH)) {
+                || !options().revision().has(ReaderFeature.SPLIT_PROBE)) {
             return Optional.empty();
         }
         List<String> reserved = new ArrayList<>(
@@ -374,7 +375,7 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
         var splitter =
                 new DataSplitter(scratch, data, weights, seed, sizes, options().revision(), progress);
         // Only a model of weighted rows accepts weighted examples.
-        boolean weighted = weights.weights().isPresent() && options().revision().isAtLeast(ReaderRevision.FOURTH);
+        boolean weighted = weights.weights().isPresent() && options().revision().has(ReaderFeature.WEIGHTED_ROWS);
         sources.test(data, test)
                 .ifPresent(source -> splitter.addTest(
                         test,

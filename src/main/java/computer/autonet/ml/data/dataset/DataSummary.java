@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.table.Cells;
 import java.util.ArrayList;
@@ -82,7 +83,7 @@ public record DataSummary(String overview, List<ColumnUse> columns, String conte
 
     /** The same for a training with this reader. Before the sixth, cards had all details. */
     public List<String> cardLines(ReaderRevision revision) {
-        return revision.isAtLeast(ReaderRevision.SIXTH) ? cardLines() : lines(contents);
+        return revision.has(ReaderFeature.WITHHELD_VALUES) ? cardLines() : lines(contents);
     }
 
     /** An input's categories, first and last date, or even its mean may be one person's. */

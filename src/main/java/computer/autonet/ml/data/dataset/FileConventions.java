@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.column.CellTally;
 import computer.autonet.ml.data.column.ClockForm;
 import computer.autonet.ml.data.column.ColumnFormat;
@@ -123,7 +124,7 @@ public final class FileConventions {
                         missingWords,
                         column.missing() > 0,
                         false));
-        if (!profile.table().revision().isCurrent()) {
+        if (!profile.table().revision().has(ReaderFeature.CLOCK_FORMATS)) {
             return format;
         }
         return (durations || (date && column.dates().timeOnly()) ? format.withClock(clock(index)) : format)

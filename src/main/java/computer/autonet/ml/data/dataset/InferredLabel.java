@@ -2,7 +2,7 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
-import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnProfile;
 import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
@@ -31,7 +31,7 @@ public record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUs
         ColumnValues values = column.values;
         boolean declared = options.task().isPresent() || column.declaredCategorical;
         var advice = new LabelAdvice(column.place(), declared ? line -> {} : progress);
-        boolean recognises = !declared && options.revision().isAtLeast(ReaderRevision.SIXTH);
+        boolean recognises = !declared && options.revision().has(ReaderFeature.LABEL_RECOGNITION);
         if (column.profile.texts().count() > 0) {
             if (recognises) {
                 advice.requireNoLists(values.byFrequency());

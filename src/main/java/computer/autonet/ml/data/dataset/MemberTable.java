@@ -4,6 +4,7 @@ import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.column.CategoryHash;
@@ -338,7 +339,7 @@ public record MemberTable(
 
     public static ColumnFormat jointFormat(CellKind kind, boolean optional, ReaderRevision revision) {
         ColumnFormat format = format(kind, optional);
-        if (!revision.isCurrent()) {
+        if (!revision.has(ReaderFeature.CLOCK_FORMATS)) {
             return format;
         }
         return switch (kind) {

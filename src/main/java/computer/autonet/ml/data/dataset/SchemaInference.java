@@ -3,7 +3,7 @@ package computer.autonet.ml.data.dataset;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataLimits;
-import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.column.ColumnProfile;
@@ -157,7 +157,7 @@ public final class SchemaInference {
                 .encoding()
                 .filter(name -> !name.contains("UTF")
                         && !options.fileOptions().guessed()
-                        && !table.revision().isAtLeast(ReaderRevision.SIXTH));
+                        && !table.revision().has(ReaderFeature.STRICT_ENCODING));
         var model = new Preprocessing(input, target().orElseThrow(), conventions, encoding.orElse(null))
                 .readBy(table.revision());
         if (input instanceof TextInput && model.labelAdjustment().offset() != null) {
@@ -256,7 +256,7 @@ public final class SchemaInference {
     }
 
     private boolean withholdsIdentifiers() {
-        return table.revision().isAtLeast(ReaderRevision.SIXTH);
+        return table.revision().has(ReaderFeature.WITHHELD_VALUES);
     }
 
     /** A column that only resembles numbers, such as floors or addresses, is read as words if this step fails. */

@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.column.CellTally;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
@@ -85,7 +86,10 @@ public final class TotalRows {
 
     /** Takes each row of a first pass, so that a table without such words needs no second. */
     void notice(TableRow row) {
-        for (int i = 0; table.revision().isCurrent() && i < table.columns().size(); i++) {
+        for (int i = 0;
+                table.revision().has(ReaderFeature.TOTAL_ROWS)
+                        && i < table.columns().size();
+                i++) {
             String cell = row.cell(i);
             if (mayHaveWord(cell) && !columns.get(i) && !ordinary.contains(cell)) {
                 if (word(cell).isPresent()) {

@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.table;
 
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import java.math.BigDecimal;
 import java.text.Normalizer;
@@ -78,7 +79,7 @@ public final class Cells {
 
     /** A binary number's text as people write it: 0.0005 for Java's 5.0E-4. */
     public static String spellNumber(String number, ReaderRevision revision) {
-        return revision.isCurrent()
+        return revision.has(ReaderFeature.PLAIN_DECIMALS)
                         && number.indexOf('E') > 0
                         && MODERATE_EXPONENT.matcher(number).matches()
                 ? new BigDecimal(number).stripTrailingZeros().toPlainString()

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.ToolChat;
@@ -64,9 +65,9 @@ public final class CorpusChat {
     CorpusChat(String place, ReaderRevision revision, boolean prompt) {
         this.prompt = prompt;
         this.place = place;
-        this.readsTools = revision.isAtLeast(ReaderRevision.FOURTH);
-        this.removesPadding = revision.isAtLeast(ReaderRevision.FIFTH);
-        this.readsReasoning = revision.isAtLeast(ReaderRevision.FIFTH) && !prompt;
+        this.readsTools = revision.has(ReaderFeature.TOOL_CALLS);
+        this.removesPadding = revision.has(ReaderFeature.STORED_CHATS);
+        this.readsReasoning = revision.has(ReaderFeature.REASONING) && !prompt;
     }
 
     public int size() {

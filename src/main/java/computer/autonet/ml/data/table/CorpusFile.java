@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
-import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.ReaderFeature;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +99,7 @@ public final class CorpusFile {
         List<String> keys = rows.columns().stream().map(Cells::columnKey).toList();
         return CorpusRecord.namesCorpus(keys)
                 || CorpusRecord.namesPreference(keys, file)
-                || (file.options().revision().isAtLeast(ReaderRevision.FIFTH)
+                || (file.options().revision().has(ReaderFeature.STORED_CHATS)
                         && IntStream.range(0, keys.size())
                                 .anyMatch(column ->
                                         CorpusRecord.isWholeMessage(keys.get(column)) && holdsObjects(rows, column)));

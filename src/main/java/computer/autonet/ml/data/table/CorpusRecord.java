@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.port.language.ChatTurn;
 import java.util.Arrays;
@@ -68,7 +69,7 @@ public final class CorpusRecord {
 
     private CorpusRecord(JsonNode record, String file, long line, ReaderRevision revision, boolean onlyPrompt) {
         this.onlyPrompt = onlyPrompt;
-        this.record = revision.isAtLeast(ReaderRevision.FIFTH) ? StoredJson.decoded(record, CHATS) : record;
+        this.record = revision.has(ReaderFeature.STORED_CHATS) ? StoredJson.decoded(record, CHATS) : record;
         this.place = file + ", line " + line;
         this.line = line;
         this.revision = revision;
@@ -179,7 +180,7 @@ public final class CorpusRecord {
 
     /** Whether this reader knows tools, ratings and preferences. */
     private static boolean readsFeedback(ReaderRevision revision) {
-        return revision.isAtLeast(ReaderRevision.FOURTH);
+        return revision.has(ReaderFeature.CHAT_FEEDBACK);
     }
 
     /** The names by which this file's header is found. */

@@ -3,6 +3,7 @@ package computer.autonet.ml.data.table;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.NoteTally;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.table.xlsx.MergedRange;
 import computer.autonet.ml.data.table.xlsx.Workbook;
 import java.io.IOException;
@@ -19,7 +20,7 @@ record SheetSample(Workbook.Sheet sheet, List<TableRow> rows, List<MergedRange> 
     /** The sheet that the user named, or else the first visible one with the most expected columns. */
     static SheetSample choose(DataFile file, Set<String> expected) throws IOException {
         SheetSample sample = find(file, expected);
-        if (!file.options().revision().isCurrent()) {
+        if (!file.options().revision().has(ReaderFeature.MERGED_CELLS)) {
             return sample;
         }
         try (var workbook = Workbook.open(file)) {

@@ -2,6 +2,7 @@ package computer.autonet.ml.data.tasks;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.port.environment.EnvironmentException;
 import computer.autonet.port.environment.EnvironmentProgram;
@@ -78,7 +79,8 @@ public record EnvironmentFile(String name, EnvironmentProgram program) {
     /** An earlier revision gets its own scorer, whose source is part of a run's identity. */
     public static EnvironmentFile reward(String nameOrPath, ReaderRevision revision) {
         if (nameOrPath.equals(EXACT) || nameOrPath.equals(NUMBER)) {
-            String resource = nameOrPath.equals(NUMBER) && revision.isCurrent() ? "number-2" : nameOrPath;
+            String resource =
+                    nameOrPath.equals(NUMBER) && revision.has(ReaderFeature.NUMERIC_ANSWERS) ? "number-2" : nameOrPath;
             try (InputStream source =
                     Objects.requireNonNull(EnvironmentFile.class.getResourceAsStream(resource + ".lua"))) {
                 return lua(nameOrPath, new String(source.readAllBytes(), StandardCharsets.UTF_8));

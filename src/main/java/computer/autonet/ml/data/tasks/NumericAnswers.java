@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.tasks;
 
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.table.CellType;
@@ -24,8 +25,8 @@ final class NumericAnswers {
 
     /** The questions of one file with their truths as plain decimals. {@code types} has the type of each answer's cell. */
     List<TaskText> read(List<TaskText> questions, List<CellType> types) {
-        DecimalMark usual =
-                first.filter(known -> options.revision().isCurrent()).orElse(DecimalMark.POINT);
+        DecimalMark usual = first.filter(known -> options.revision().has(ReaderFeature.NUMERIC_ANSWERS))
+                .orElse(DecimalMark.POINT);
         DecimalMark mark = options.decimal()
                 .or(() -> Stream.of(usual, DecimalMark.POINT, DecimalMark.COMMA)
                         .filter(each -> IntStream.range(0, questions.size())

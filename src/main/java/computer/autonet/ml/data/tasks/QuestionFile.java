@@ -2,7 +2,7 @@ package computer.autonet.ml.data.tasks;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
-import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.table.CellType;
@@ -46,7 +46,7 @@ public final class QuestionFile {
     private final DataImporter importer;
     private final TableFile table;
     private final List<Message> messages = new ArrayList<>();
-    private final boolean current;
+    private final boolean readsColumns;
     private final List<Integer> additions;
     private final Optional<Integer> system;
     private final int answer;
@@ -74,8 +74,8 @@ public final class QuestionFile {
                 .findFirst()
                 .orElseThrow(() -> missing(answers, "--label"));
         this.level = table.find("level").filter(column -> readsLevels);
-        this.current = importer.options().revision().isCurrent();
-        boolean completes = current && text.isEmpty();
+        this.readsColumns = importer.options().revision().has(ReaderFeature.QUESTION_COLUMNS);
+        boolean completes = readsColumns && text.isEmpty();
         this.additions = completes ? spare(ADDITIONS).toList() : List.of();
         this.system = spare(SYSTEM).filter(column -> completes).findFirst();
     }
@@ -124,7 +124,7 @@ public final class QuestionFile {
     }
 
     private String text(TableRow row, int column) {
-        if (!current) {
+        if (!readsColumns) {
             return row.cell(column);
         }
         // Python writes a missing value to JSON as the number NaN.
@@ -173,7 +173,7 @@ public final class QuestionFile {
                 level.map(column -> level(row, column)).orElse(1), prompt, truth, table.locate(row.line()));
         questions.add(question);
         CellType type = row.type(answer);
-        types.add(current ? type : CellType.UNTYPED);
+        types.add(readsColumns ? type : CellType.UNTYPED);
         if (unspelled.isEmpty()
                 && (type == CellType.BOOLEAN
                         || type == CellType.TIME
@@ -234,7 +234,7 @@ public final class QuestionFile {
                 .toList();
         if (!needed.isEmpty()
                 && importer.options().text().isEmpty()
-                && importer.options().revision().isAtLeast(ReaderRevision.SIXTH)) {
+                && importer.options().revision().has(ReaderFeature.COMPLETE_QUESTIONS)) {
             throw DataException.malformed(
                     table.name() + ": the model would not see " + Cells.list(needed),
                     "put all that it needs into the question's text, or name the question's column with --text");

@@ -77,7 +77,7 @@ class ChatImportTest {
         try (var importer = new DataImporter(options.atMost(revision), notes::add)) {
             EncodedExamples examples = importer.whole(
                     importer.analyzeCorpus(file, () -> PretrainedDecoder.fetch(model.toString(), notes::add)));
-            if (revision.isAtLeast(ReaderRevision.FOURTH)) {
+            if (revision.compareTo(ReaderRevision.FOURTH) >= 0) {
                 assertThat(importer.kind(file)).isEqualTo(DataKind.CORPUS);
             }
             return IntStream.range(0, examples.count())

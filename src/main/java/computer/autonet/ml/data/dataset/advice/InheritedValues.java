@@ -1,7 +1,7 @@
 package computer.autonet.ml.data.dataset.advice;
 
 import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.dataset.encode.LabelMeans;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
@@ -17,8 +17,8 @@ public final class InheritedValues {
 
     /** The parameters depend on the list of values, so it cannot be shortened. Throws unless the options name each such column. */
     public static void check(Preprocessing earlier, ReadOptions options) {
-        if (!options.revision().isAtLeast(ReaderRevision.SIXTH)
-                || earlier.revision().isAtLeast(ReaderRevision.SIXTH)) {
+        if (!options.revision().has(ReaderFeature.WITHHELD_VALUES)
+                || earlier.revision().has(ReaderFeature.WITHHELD_VALUES)) {
             return;
         }
         List<String> accepted =
@@ -43,7 +43,7 @@ public final class InheritedValues {
         return Optional.of(files)
                 .filter(all -> all.containsKey(Preprocessing.FILE))
                 .map(Preprocessing::from)
-                .filter(model -> !model.revision().isAtLeast(ReaderRevision.SIXTH))
+                .filter(model -> !model.revision().has(ReaderFeature.WITHHELD_VALUES))
                 .flatMap(model -> model.input().tablePart())
                 .filter(table -> !table.categorical().isEmpty())
                 .isPresent();

@@ -1,6 +1,6 @@
 package computer.autonet.ml.data.dataset.advice;
 
-import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.DataPath;
 import computer.autonet.ml.data.dataset.ReadOptions;
@@ -23,7 +23,7 @@ public final class LanguageSurvey {
         ReadOptions options = importer.options();
         if (options.text().isEmpty()
                 || options.label().isEmpty()
-                || !options.revision().isAtLeast(ReaderRevision.FOURTH)
+                || !options.revision().has(ReaderFeature.MULTILINGUAL_ENCODER)
                 || importer.hasImages(path)) {
             return false;
         }

@@ -1,7 +1,7 @@
 package computer.autonet.ml.data.dataset.advice;
 
 import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.dataset.DataSummary;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.table.Cells;
@@ -23,7 +23,7 @@ public final class RareLabels {
      */
     public static void check(String column, Map<String, Long> counts, ReadOptions options) {
         int minRows = options.revision().minStoredRows();
-        if (!options.revision().isAtLeast(ReaderRevision.SIXTH)
+        if (!options.revision().has(ReaderFeature.WITHHELD_VALUES)
                 || counts.values().stream().mapToLong(Long::longValue).sum() < MIN_TABLE_ROWS
                 || options.categorical().stream().map(Cells::columnKey).anyMatch(Cells.columnKey(column)::equals)) {
             return;

@@ -1,6 +1,6 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.dataset.CorpusProfile;
 import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.ReadOptions;
@@ -31,7 +31,7 @@ public final class ExampleLength {
      * @param positions the most tokens that the pretrained model reads
      */
     public static DataAnalysis fit(DataAnalysis data, ReadOptions options, int positions) {
-        if (options.maxTokens().isPresent() || !options.revision().isAtLeast(ReaderRevision.SIXTH)) {
+        if (options.maxTokens().isPresent() || !options.revision().has(ReaderFeature.FITTED_LENGTHS)) {
             return data;
         }
         if (data.source instanceof CorpusEncoder.Source corpus) {

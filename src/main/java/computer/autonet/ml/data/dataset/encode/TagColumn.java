@@ -2,7 +2,7 @@ package computer.autonet.ml.data.dataset.encode;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
-import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.dataset.DataSummary;
@@ -66,7 +66,7 @@ public final class TagColumn {
             }
         });
         Optional<Integer> positions =
-                vectors.length().filter(length -> table.revision().isAtLeast(ReaderRevision.FIFTH));
+                vectors.length().filter(length -> table.revision().has(ReaderFeature.TAG_VECTORS));
         String separator = positions.isPresent() ? TagSets.SEPARATOR : syntax.separator();
         positions.ifPresent(this::addPositions);
         table.forEach("measuring", row -> count(row, separator, positions));

@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.dataset.split;
 
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.dataset.DataAnalysis;
@@ -81,7 +82,7 @@ public final class DataSplitter {
             SetSizes sizes,
             ReaderRevision revision,
             Consumer<String> notes) {
-        this.scoresUnseen = revision.isAtLeast(ReaderRevision.SIXTH);
+        this.scoresUnseen = revision.has(ReaderFeature.UNSEEN_SCORES);
         this.scratch = scratch;
         this.data = data;
         this.seed = seed;

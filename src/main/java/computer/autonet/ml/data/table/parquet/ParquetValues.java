@@ -2,6 +2,7 @@ package computer.autonet.ml.data.table.parquet;
 
 import com.fasterxml.jackson.core.io.NumberOutput;
 import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
@@ -40,7 +41,8 @@ record ParquetValues(CellType type, Function<ColumnReader, @Nullable String> tex
     private static final int MAX_DECIMAL_BYTES = 64;
 
     static ParquetValues of(SchemaElement column, ArrowType arrow, ReaderRevision revision) {
-        ParquetValues values = stored(column, revision.isCurrent() ? arrow.zone() : ZoneOffset.UTC);
+        ParquetValues values =
+                stored(column, revision.has(ReaderFeature.PARQUET_TIME_ZONES) ? arrow.zone() : ZoneOffset.UTC);
         if (values.type != CellType.NUMBER) {
             return values;
         }

@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.table.xlsx;
 
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.table.IsoTimes;
 import java.time.Duration;
@@ -107,7 +108,9 @@ final class DateStyles {
     /** Whether the style counts hours past 24, or shows a clock for a number that is neither a time of day nor a date after 1900. */
     boolean isDuration(int style, double days, ReaderRevision revision) {
         return display(style) == Display.ELAPSED
-                || (revision.isCurrent() && display(style) == Display.TIME && (days < 0 || (days > 1 && days < 366)));
+                || (revision.has(ReaderFeature.DURATIONS)
+                        && display(style) == Display.TIME
+                        && (days < 0 || (days > 1 && days < 366)));
     }
 
     /** The date or time that a number shows in this style, to the millisecond. */

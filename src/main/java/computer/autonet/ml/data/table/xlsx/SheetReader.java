@@ -3,6 +3,7 @@ package computer.autonet.ml.data.table.xlsx;
 import com.fasterxml.jackson.core.io.NumberOutput;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.NoteTally;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.SizeBudget;
 import computer.autonet.ml.data.table.CellType;
@@ -50,7 +51,7 @@ final class SheetReader {
         int passed = 0;
         while (xml.nextIn(0)) {
             if (xml.name().equals("mergeCell")
-                    && !workbook.file.options().revision().isCurrent()) {
+                    && !workbook.file.options().revision().has(ReaderFeature.MERGED_CELLS)) {
                 findings.add("of merged cells only the first has a value", Cells.quote(xml.attribute("ref")));
             } else if (xml.name().equals("row") && xml.depth() == 3) {
                 TableRow next = readRow();
