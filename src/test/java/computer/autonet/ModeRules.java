@@ -118,6 +118,8 @@ final class ModeRules {
             Set.of("RulesFeature", "Kernel"),
             "defines and enacts versions",
             Set.of("Law", "Parameter", "ConstitutionRules", "ConstitutionGuard", "KnownVersions", "LawCodec"),
+            "refuses new work under old rules, or upgrades them",
+            Set.of("NewWork", "RulesUpgrade"),
             "writes the version into a genesis",
             Set.of("EmbeddedNetwork", "LocalFederation"),
             "detects any change of version during a vote",

@@ -227,7 +227,21 @@ public final class NetworkClient {
 
     /** Submits one of an intent's alternatives, after the previous one was refused. */
     public CompletionStage<Receipt> submit(SigningKey key, ProcessId target, Command command, Intent intent) {
-        return live.queue(key, target).submit(command, intent);
+        return NewWork.isCreatedBy(command)
+                ? requireCurrentRules()
+                        .thenCompose(allowed -> live.queue(key, target).submit(command, intent))
+                : live.queue(key, target).submit(command, intent);
+    }
+
+    /**
+     * Fails with RULES_OUTDATED if the network's rules are too old for a new project, market, court or deployment (LAW-10). {@link
+     * #submit} checks this itself; call it earlier to refuse before an upload. A network inside this process is exempt, because a
+     * resumed demo or training keeps the rules of its genesis.
+     */
+    public CompletionStage<Void> requireCurrentRules() {
+        return live.gateway instanceof RemoteGateway
+                ? live.law().thenAccept(NewWork::requireRules)
+                : CompletableFuture.completedFuture(null);
     }
 
     /**

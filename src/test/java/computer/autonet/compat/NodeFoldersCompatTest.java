@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.typesafe.config.Config;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;
 import computer.autonet.audit.LogSource;
@@ -18,17 +17,15 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RemoteGateway;
 import computer.autonet.codec.EntryCodec;
-import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.LogsSnapshot;
 import computer.autonet.engine.governance.checkpoint.Certifier;
 import computer.autonet.engine.sync.SnapshotKeys;
-import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.file.Folders;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
@@ -36,7 +33,6 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.service.node.Node;
-import computer.autonet.service.settings.Settings;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;
@@ -58,7 +54,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -66,10 +61,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A node continues from the data folder of each release. {@code MigrateCommandTest} covers the format before them. */
 @Tag("compat")
 @Timeout(600)
-class NodeFoldersCompatTest {
-    @TempDir
-    private Path folder;
-
+class NodeFoldersCompatTest extends AtAReleasedNode {
     @ParameterizedTest
     @EnumSource
     void proc15AReleasedNodeKeepsItsEntriesAndBalancesAndAcceptsATransfer(Released release) throws Exception {
@@ -129,17 +121,19 @@ class NodeFoldersCompatTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"D98CDFE3, 4", "V0_4, 5", "V0_5, 6", "V0_6, 7"})
-    void law03AReleasedNodeEnactsTheNextVersionAndThenReusesAStake(Released release, int next) throws Exception {
+    @CsvSource({"D98CDFE3, 3", "V0_4, 4", "V0_5, 5", "V0_6, 6"})
+    void law03AReleasedNodeEnactsTheNewestVersionAndThenReusesAStake(Released release, int recorded) throws Exception {
         List<String> later = FakeTime.afterTheEnactmentNotice();
         Path settings = unpackNode(release);
         try (Node node = start(settings)) {
-            // The time divisor of d98cdfe3's node would end the usual lock time after two minutes.
-            String lock = release == Released.D98CDFE3 ? " aggregator-lock=365d" : "";
-            String amendment = asOwner(port(node), "law propose --title Upgrade rules-version=" + next + lock)
-                    .path("amendment")
-                    .asText();
-            asOwner(port(node), "law judge " + amendment + " --support yes");
+            if (release == Released.D98CDFE3) {
+                // The time divisor of this node would end the usual lock time after two minutes.
+                String amendment = asOwner(port(node), "law propose --title Longer aggregator-lock=365d")
+                        .path("amendment")
+                        .asText();
+                asOwner(port(node), "law judge " + amendment + " --support yes");
+            }
+            asOwner(port(node), "law upgrade");
         }
         int port = Local.freePort();
         try (Forked node = Forked.start(
@@ -152,7 +146,7 @@ class NodeFoldersCompatTest {
             assertThat(GatewayLogSource.of(gateway).entries(account, 0).stream()
                             .flatMap(entry -> EntryCodec.read(account, entry).draft().law().stream())
                             .map(Law::rulesVersion))
-                    .containsExactly(next - 1, next);
+                    .containsExactly(recorded, RulesFeature.LATEST_VERSION);
             assertReusesAStake(new NetworkClient(gateway), account);
         }
     }
@@ -265,62 +259,10 @@ class NodeFoldersCompatTest {
         assertThat(saved).startsWith(LogsSnapshot.ofLegacyFile(file).number()).doesNotContain(1L);
     }
 
-    /** Returns the node's settings. The files of {@code network create --host} move to where the other recordings have them. */
-    private Path unpackNode(Released release) throws IOException, InterruptedException {
-        release.unpack("node", folder);
-        if (Files.exists(folder.resolve("network"))) {
-            Path network = Files.move(folder.resolve("network"), folder.resolve("net"));
-            Files.move(network.resolve("a.data"), folder.resolve("data"));
-            Path owner = folder.resolve("op/.autonet/profiles/owner");
-            JsonNode profile =
-                    new ObjectMapper().readTree(owner.resolve("profile.json").toFile());
-            Files.move(owner.resolve(profile.required("keystore").asText()), network.resolve("owner.p12"));
-            Files.move(owner.resolve(profile.required("passwordFile").asText()), network.resolve("owner.password"));
-        }
-        return settings("net");
-    }
-
-    /** The recorded settings have relative paths and default ports. */
-    private Path settings(String genesisFolder) throws IOException {
-        return Files.writeString(folder.resolve("node.conf"), """
-                autonet {
-                  genesis = "%s"
-                  data-dir = "%s"
-                  gateway.port = 0, operator.port = -1, http.port = 0, metrics.port = 0, cluster.port = 0
-                }
-                """.formatted(
-                        folder.resolve(genesisFolder).resolve("genesis.json"), folder.resolve("data")));
-    }
-
-    private static Node start(Path settings) throws IOException {
-        Config config = Settings.load(Settings.parseFile(settings), Map.of(), Map.of());
-        Genesis genesis = GenesisCodec.fromJson(Files.readString(Path.of(config.getString("autonet.genesis"))));
-        Node node = Node.start(config, genesis, DispatchingTrainer.withThreads(1));
-        Local.await(node.joined(), 120);
-        return node;
-    }
-
-    private static int port(Node node) {
-        return node.gateway().orElseThrow().getPort();
-    }
-
     private JsonNode transfer(int port, Released release) throws IOException {
         return asOwner(
                 port,
                 "account transfer 1.5 --new-account --to "
                         + release.expected().at("/transfer/to").asText());
-    }
-
-    private JsonNode asOwner(int port, String command) throws IOException {
-        Stream<String> options = Stream.of(
-                "--as=owner",
-                "--keystore=" + folder.resolve("net/owner.p12"),
-                "--password-file=" + folder.resolve("net/owner.password"),
-                "--gateway=127.0.0.1:" + port,
-                "--timeout=120",
-                "--json");
-        return new ObjectMapper()
-                .readTree(Printed.by(Stream.concat(Stream.of(command.split(" ", -1)), options)
-                        .toArray(String[]::new)));
     }
 }

@@ -30,6 +30,9 @@ class StoryCoverageTest {
                     "account show, blob list, bridge show, dao watch, judge show, key registered, mandate list, proposal list, provider show, task repeat, estimate_training, list_markets, list_proposals, show_allowance",
                     "signs nothing, and only reports"),
             Map.entry("network profile save", "sets the pins, and signs nothing"),
+            Map.entry(
+                    "law upgrade",
+                    "the stories' network has the newest rules; the steps law propose and law judge make the same reads"),
             Map.entry("mcp", "each tool counts separately"),
             Map.entry("ApiRoutes", "submits to a local queue; its purchases have the step serve --market"),
             Map.entry(

@@ -11,7 +11,6 @@ import computer.autonet.protocol.deployment.ApprovedTerms;
 import computer.autonet.protocol.deployment.DeploymentCommand;
 import computer.autonet.protocol.deployment.DeploymentRules;
 import computer.autonet.protocol.deployment.DeploymentState;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.service.cloud.CloudClient;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
@@ -136,7 +135,9 @@ final class CloudProposeCommand implements Callable<Integer> {
         }
         SigningKey key = signer.key(context.keyFiles());
         try (Session session = gateway.open(context.connector())) {
-            session.require(RulesFeature.DEPLOYMENTS);
+            if (update == null) {
+                session.await(session.client().requireCurrentRules());
+            }
             var cloud = new CloudClient(session.client());
             var proposer = new CircleProposer(session, key, session.process(Kind.DAO, circle));
             proposer.check(funds, new Amount(BigInteger.ONE));

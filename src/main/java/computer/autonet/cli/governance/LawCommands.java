@@ -66,7 +66,7 @@ public final class LawCommands implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "give a command: show, propose or judge");
+        throw new ParameterException(spec.commandLine(), "give a command: show, propose, judge or upgrade");
     }
 
     @Command(
@@ -263,12 +263,33 @@ public final class LawCommands implements Runnable {
                 return 0;
             }
             Receipt receipt = session.submit(key, constitution, amendment);
-            long number = session.entries(constitution, receipt.slot()).get(0).draft().events().stream()
-                    .filter(ConstitutionEvent.AmendmentProposed.class::isInstance)
-                    .map(event -> ((ConstitutionEvent.AmendmentProposed) event).number())
-                    .findFirst()
-                    .orElseThrow();
+            long number = amendmentNumber(session, receipt);
             output.print(Reports.applied(receipt).with("amendment", number).with("digest", VoteDigests.of(amendment)));
+        }
+        return 0;
+    }
+
+    /** The number that a guardian's proposal got. */
+    static long amendmentNumber(Session session, Receipt receipt) {
+        return session.entries(receipt.process(), receipt.slot()).get(0).draft().events().stream()
+                .filter(ConstitutionEvent.AmendmentProposed.class::isInstance)
+                .map(event -> ((ConstitutionEvent.AmendmentProposed) event).number())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Command(
+            name = "upgrade",
+            mixinStandardHelpOptions = true,
+            description = {
+                "As a guardian, propose and vote for each rules version that the network lacks.",
+                "The versions share one notice period. The votes are final; a repetition proposes nothing twice."
+            },
+            footer = "Example: autonet law upgrade --as owner")
+    int upgrade(@Mixin OutputOptions output, @Mixin GatewayOptions gateway, @Mixin SignerOptions signer) {
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            output.print(new RulesUpgrade(session, key).run());
         }
         return 0;
     }

@@ -73,7 +73,7 @@ public enum RulesFeature {
     private static final String UPGRADE =
             "upgrade every node, then have the guardians adopt: autonet law propose --title Upgrade rules-version=%s";
 
-    /** New features use {@link #STANDARD}; the others preserve released texts. */
+    /** New features use {@link #STANDARD}; the others keep the texts that stored logs have, because refusals are journalled and hashed. */
     private enum Wording {
         STANDARD(Code.WRONG_PHASE, "%s needs version %s of the rules, and the network has version %s", UPGRADE),
         SINGULAR_TERM(
