@@ -32,6 +32,8 @@ public enum ReaderFeature {
     NUMERIC_ANSWERS(THIRD),
     /** Adds further columns to a question, and reads its answer by the cell's type. */
     QUESTION_COLUMNS(THIRD),
+    /** Adapts a language model's rate and optimiser to the length of its training. */
+    TUNED_SCHEDULE(THIRD),
     /** Reads a chat's tool calls and weights. */
     TOOL_CALLS(FOURTH),
     /** Reads a record's tools, ratings and preferences, also to continue a language model. */

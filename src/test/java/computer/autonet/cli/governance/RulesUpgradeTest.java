@@ -119,7 +119,7 @@ class RulesUpgradeTest extends AtAShell {
             assertThat(refused.err()).contains("RULES_OUTDATED: ", "autonet law upgrade");
             assertThat(refused.exit()).isEqualTo(2);
         }
-        for (String line : List.of("account transfer --to bob 1", "dao create --name club --charter circle")) {
+        for (String line : List.of("account transfer --to bob 1", "dao create --name club --charter nomic")) {
             Shell.Ran ran = overGrpc(line);
             assertThat(ran.exit()).as(ran.err()).isZero();
         }
