@@ -21,7 +21,7 @@ from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
 HOME = Path(__file__).resolve().parents[3]
-PEER = HOME / "src/main/resources/computer/autonet/app/bench/llama_cpp_peer.py"
+PEER = HOME / "src/test/resources/computer/autonet/app/bench/llama_cpp_peer.py"
 THREADS = min(8, len(os.sched_getaffinity(0)))
 END_TOKEN = "2"
 ORDINARY_TOKENS = range(100, 49_000)

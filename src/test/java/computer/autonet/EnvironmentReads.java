@@ -24,7 +24,6 @@ final class EnvironmentReads {
     /** The first part that matches a file's path is the file's. */
     private static final List<Part> PARTS = List.of(
             new Part(TESTS, "(src/test|\\.ci|contracts)/.*|.*/tests/.*"),
-            new Part("bench", ".*/app/bench/.*"),
             new Part("launcher", "autonet|deploy/(jvm-options|wheels/autonet_runtime/.*)"),
             new Part("Python SDK", "sdk/python/.*"),
             new Part("TypeScript SDK", "sdk/typescript/.*"),

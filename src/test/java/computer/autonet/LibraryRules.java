@@ -11,7 +11,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchRule;
 import computer.autonet.port.training.ModelFamily;
-import computer.autonet.service.train.BenchmarkProject;
 import computer.autonet.service.train.TrainingRun;
 import computer.autonet.terminal.output.OutputOptions;
 import java.util.Set;
@@ -74,8 +73,6 @@ final class LibraryRules {
     static final ArchRule NO_JOIN = noClasses()
             .that()
             .resideInAnyPackage(packages("api", "service.train"))
-            .and()
-            .areNotAssignableTo(BenchmarkProject.class)
             .should()
             .callMethod(CompletableFuture.class, "join")
             .because("an interrupt cancels a call: use Interruptibly.join");

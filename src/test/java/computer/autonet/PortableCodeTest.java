@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Keeps out code that works only on Linux. Error Prone already forbids the default charset. */
 class PortableCodeTest {
     private static final String LINUX_ONLY =
-            "adapter/sandbox/|adapter/cassandra/|adapter/chain/Anvil|app/bench/|app/demo/CloudDemo";
+            "adapter/sandbox/|adapter/cassandra/|adapter/chain/Anvil|app/demo/CloudDemo";
     private static final Map<String, String> SOURCES = new TreeMap<>();
 
     /**

@@ -1,4 +1,4 @@
-/** Measurements of this build on this machine, each with a warm-up, printed as JSON. */
+/** The command {@code bench}. Its benchmarks are in the test sources. */
 @NullMarked
 package computer.autonet.app.bench;
 

@@ -22,7 +22,7 @@ class ScaleBenchmarkTest {
     }
 
     private static void bench(String name, Path chart) throws Exception {
-        CommandLine.populateCommand(new BenchCommand(), name, "--chart", chart.toString())
+        CommandLine.populateCommand(new Benchmarks(), name, "--chart", chart.toString())
                 .call();
     }
 

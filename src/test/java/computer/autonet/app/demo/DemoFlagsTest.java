@@ -78,9 +78,4 @@ class DemoFlagsTest {
                 .contains("DATA_DIR_OF_ANOTHER_DEMO")
                 .contains("use the same flags and images, or another --data-dir");
     }
-
-    @Test
-    void anUnknownBenchIsRefused() {
-        assertThat(refused("bench", "speed")).contains("BENCH_UNKNOWN").contains("submit");
-    }
 }

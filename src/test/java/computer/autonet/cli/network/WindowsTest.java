@@ -233,7 +233,6 @@ class WindowsTest {
                 "demo --cloud",
                 "chain",
                 "cassandra",
-                "bench",
                 "node",
                 "spore grow a.spore --out=grown",
                 "provider run --config=a.conf --as=a")) {

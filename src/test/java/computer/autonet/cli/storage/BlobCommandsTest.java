@@ -492,15 +492,6 @@ class BlobCommandsTest extends AtAShell {
     }
 
     @Test
-    void over07SharesOfNodesAreWrittenAsPeopleDo() {
-        var simulated = ok("overlay", "simulate", "--nodes", "200", "--routes", "100", "--kill", "10%", "--json")
-                .json();
-        assertThat(simulated.get("meanHops").asDouble()).isPositive();
-        assertThat(simulated.get("deliveredAfterRepair").asText()).isEqualTo("100.00 %");
-        assertThat(shell.run("overlay", "simulate", "--kill", "some").exit()).isEqualTo(2);
-    }
-
-    @Test
     void cli02WhatCannotBeMeantIsRefusedBeforeANodeIsAsked() throws IOException {
         Path file = Files.write(temp.resolve("file"), new byte[1]);
         assertThat(shell.run("blob", "put", file.toString(), "--as", "alice", "--policy", "0+1")

@@ -190,7 +190,7 @@ class OverlayTest {
     }
 
     @Test
-    void over07RoutesAreAsLongAsTheSharedFiguresSay() throws Exception {
+    void routesAreAsLongAsTheSharedFiguresSay() throws Exception {
         Path file = TestData.require("vectors/pastry_sim_results.txt");
         int compared = 0;
         for (String line : Files.readAllLines(file)) {
@@ -215,7 +215,7 @@ class OverlayTest {
     }
 
     @Test
-    void over07AfterATenthHasEndedAllMessagesArriveAndAfterRepairAsFastAsBefore() {
+    void afterATenthHasEndedAllMessagesArriveAndAfterRepairAsFastAsBefore() {
         var overlay = new SimulatedOverlay(2, 5_000);
         double before = overlay.send(10_000, false).meanHops();
         overlay.kill(10);

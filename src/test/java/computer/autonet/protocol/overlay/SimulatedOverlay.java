@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Many nodes in one memory, to measure how messages travel between them (OVER-07). Each knows what Pastry lets it know: its leaves, and for
+ * Many nodes in one memory, to measure how messages travel between them. Each knows what Pastry lets it know: its leaves, and for
  * each entry of its table somebody who fits. Everything follows from the seed.
  */
 public final class SimulatedOverlay {

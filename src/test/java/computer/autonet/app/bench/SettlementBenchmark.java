@@ -7,6 +7,8 @@ import computer.autonet.adapter.chain.AnvilInstaller;
 import computer.autonet.adapter.chain.BridgeConnection;
 import computer.autonet.adapter.chain.ProjectContracts;
 import computer.autonet.app.demo.DemoLoad;
+import computer.autonet.app.demo.DemoResult;
+import computer.autonet.app.demo.DemoRun;
 import computer.autonet.app.demo.LocalBridge;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
@@ -36,6 +38,11 @@ final class SettlementBenchmark implements Benchmark {
     /** Without training, this many times the default {@code --seconds} span as many pauses. */
     private static final int UNTRAINED_FACTOR = 3;
 
+    /** Long enough that what each training costs beside its steps hardly counts. */
+    private static final int PACE_STRETCH = 10;
+
+    private static final int WARM_UP_ROUNDS = 2;
+
     @Override
     public String name() {
         return "settle";
@@ -54,7 +61,7 @@ final class SettlementBenchmark implements Benchmark {
         progress("rounds without training");
         compare(figures, "rounds", scratch, duration.multipliedBy(UNTRAINED_FACTOR), untrained);
         progress("rounds with " + TRAINING.toSeconds() + " s of training");
-        int stretch = Overhead.stretch(scratch.resolve("pace"), TRAINING);
+        int stretch = stretch(scratch.resolve("pace"));
         compare(
                 figures,
                 "trainedRounds",
@@ -62,6 +69,16 @@ final class SettlementBenchmark implements Benchmark {
                 duration,
                 () -> new DemoLoad(new PyTorchTrainer(PyTorchTrainer.defaultCache()), stretch));
         return figures;
+    }
+
+    /** How many times the demo's usual steps fill {@link #TRAINING} on this machine. */
+    private static int stretch(Path scratch) throws IOException, InterruptedException {
+        var trainer = new TimedTrainer(new PyTorchTrainer(PyTorchTrainer.defaultCache()));
+        DemoResult.Round round = DemoRun.of(scratch, WARM_UP_ROUNDS + 1, PACE_STRETCH, trainer)
+                .rounds()
+                .get(WARM_UP_ROUNDS);
+        long millis = trainer.busyMillis(TimedTrainer.Work.TRAINING, round.openedMillis(), round.publishedMillis());
+        return (int) Math.max(1, Math.round((double) TRAINING.toMillis() * PACE_STRETCH / Math.max(1, millis)));
     }
 
     /** The bridge runs first, so that it does not profit from a warmer JVM. */

@@ -19,13 +19,10 @@ final class LargeJobBenchmark {
 
     private LargeJobBenchmark() {}
 
-    /** Without a checkout or Python's packages, the figures are left out. */
+    /** Without Python's packages, the figures are left out. */
     static SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException {
         Path script = Path.of(System.getProperty("autonet.home", ""), "src/test/python/large_job.py")
                 .toAbsolutePath();
-        if (!Files.exists(script)) {
-            return leftOut("there is no " + script);
-        }
         var builder = new ProcessBuilder(
                         PyTorchPeer.interpreter(),
                         script.toString(),

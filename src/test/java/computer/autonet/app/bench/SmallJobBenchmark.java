@@ -19,10 +19,6 @@ final class SmallJobBenchmark {
         String launcher = CheckoutScript.launcher();
         Path penguins = home.resolve("examples/penguins.csv");
         var figures = new TreeMap<String, Object>();
-        if (!Files.exists(penguins)) {
-            System.err.println("the small job is left out: there is no " + penguins);
-            return figures;
-        }
         // Makes the class archive, if it is still missing.
         command(scratch, launcher, "--version").seconds();
         TrainingBenchmark.TimedRun script = command(

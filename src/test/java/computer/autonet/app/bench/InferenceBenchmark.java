@@ -44,11 +44,7 @@ final class InferenceBenchmark implements Benchmark {
     /** A fast machine reaches the limit of unsettled answers. On a busy one the provider declines, or is away after a miss. */
     private static final Set<String> TRANSIENT = Set.of("NO_CAPACITY", "TIMEOUT", "NO_PROVIDER");
 
-    private final int requestsPerSecondAsked;
-
-    InferenceBenchmark(int requestsPerSecondAsked) {
-        this.requestsPerSecondAsked = requestsPerSecondAsked;
-    }
+    private static final int REQUESTS_PER_SECOND_ASKED = 10_000;
 
     @Override
     public String name() {
@@ -59,7 +55,7 @@ final class InferenceBenchmark implements Benchmark {
     public SortedMap<String, Object> measure(Path scratch, int seconds) {
         SortedMap<String, Object> figures = new TreeMap<>();
         // The long run comes first, as the warm-up of the market's code.
-        memory(scratch.resolve("table"), seconds * requestsPerSecondAsked, figures);
+        memory(scratch.resolve("table"), seconds * REQUESTS_PER_SECOND_ASKED, figures);
         overhead(scratch.resolve("encoder"), seconds, figures);
         return figures;
     }

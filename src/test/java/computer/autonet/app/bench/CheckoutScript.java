@@ -5,7 +5,6 @@ import static computer.autonet.support.JsonMappers.JSON;
 import com.fasterxml.jackson.core.type.TypeReference;
 import computer.autonet.support.UserError;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
@@ -19,19 +18,14 @@ final class CheckoutScript {
         return Path.of(System.getProperty("autonet.home", "")).toAbsolutePath();
     }
 
-    /** The script autonet, or else the command that pip has installed. */
     static String launcher() {
-        Path script = home().resolve("autonet");
-        return Files.exists(script) ? script.toString() : System.getProperty("autonet.command", "autonet");
+        return home().resolve("autonet").toString();
     }
 
     /** Runs a script in src/test/python that prints its figures as JSON. */
     static SortedMap<String, Object> figures(String interpreter, String name, List<String> arguments, String remedy)
             throws IOException, InterruptedException {
         Path script = home().resolve("src/test/python").resolve(name);
-        if (!Files.exists(script)) {
-            throw new UserError("SOURCES_MISSING", "there is no " + script, "run this in a checkout of the repository");
-        }
         var builder = new ProcessBuilder(interpreter, script.toString()).redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.command().addAll(arguments);
         Process python = builder.start();

@@ -31,9 +31,6 @@ record CampaignBenchmark(String name, List<String> arguments) implements Benchma
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
         Path home = Path.of(System.getProperty("autonet.home", ""));
         Path script = home.toAbsolutePath().resolve("src/test/soak");
-        if (!Files.exists(script)) {
-            throw new UserError("SOURCES_MISSING", "there is no " + script, "run this in a checkout of the repository");
-        }
         Path figures = home.resolve("target/soak/" + name + ".json");
         Files.deleteIfExists(figures);
         var builder = new ProcessBuilder(script.toString(), name, "--seed", "1");

@@ -5,7 +5,6 @@ number that it returns. Workloads return elapsed seconds.
 """
 
 import ctypes
-import itertools
 import json
 import logging
 import random
@@ -20,8 +19,6 @@ CONTEXT = 2048
 MAX_STREAMS = 8
 # Linux's name for an instruction set, and llama.cpp's.
 INSTRUCTIONS = {"avx2": "AVX2", "avx512f": "AVX512", "asimddp": "DOTPROD"}
-# Weight format and flash attention. The benchmark uses the fastest for one stream.
-VARIANTS = list(itertools.product(["F16", "BF16"], [False, True]))
 
 
 def read_bf16(file: Path) -> dict[str, np.ndarray]:
@@ -109,23 +106,6 @@ class Peer:
             raise RuntimeError("llama_model_quantize failed")
         return 0
 
-    def choose_variant(self, folder: str, scratch: str, threads: int) -> float:
-        """Writes the GGUF files, and returns the index of the fastest variant."""
-        for kind in {kind for kind, _ in VARIANTS}:
-            write_gguf(Path(folder), Path(scratch, f"{kind}.gguf"), kind)
-        times = []
-        for variant in range(len(VARIANTS)):
-            self.load(scratch, variant, threads)
-            times.append(min(self.streams(1, 8, 32) for _ in range(3)))
-            llama.llama_free(self.context)
-            llama.llama_model_free(self.model)
-        return times.index(min(times))
-
-    def load(self, scratch: str, variant: int, threads: int) -> float:
-        kind, flash = VARIANTS[variant]
-        file = str(Path(scratch, f"{kind}.gguf"))
-        return self.load_file(file, threads, {"flash_attn_type": int(flash)})
-
     def load_file(self, file: str, threads: int, settings: dict[str, int]) -> float:
         loading = llama.llama_model_default_params()
         options = llama.llama_context_default_params()
@@ -184,9 +164,6 @@ class Peer:
 
     def streams(self, count: int, prompt_tokens: int, new_tokens: int) -> float:
         self.clear()
-        return self.extend(count, prompt_tokens, new_tokens)
-
-    def extend(self, count: int, prompt_tokens: int, new_tokens: int) -> float:
         ids = range(self.vocabulary)
         inputs = [self.random.choices(ids, k=prompt_tokens) for _ in range(count)]
         start = time.perf_counter()

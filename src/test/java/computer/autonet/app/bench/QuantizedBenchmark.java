@@ -7,6 +7,7 @@ import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.port.training.Quantization;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,8 @@ record QuantizedBenchmark(String name, String script, Quantization quantization,
         implements Benchmark {
     private static final String MODEL = "HuggingFaceTB/SmolLM2-1.7B-Instruct";
     private static final long MAX_SHARD_BYTES = 5L << 30;
+    private static final String INSTALL = "python3 -m venv ~/.cache/autonet/llama-cpp"
+            + " && ~/.cache/autonet/llama-cpp/bin/pip install llama-cpp-python gguf 'tokenizers<1'";
 
     /** The start, memory and speed. */
     static QuantizedBenchmark speed(Quantization quantization) {
@@ -36,8 +39,12 @@ record QuantizedBenchmark(String name, String script, Quantization quantization,
         for (String model : models) {
             arguments.add(model + "=" + download(model));
         }
-        return CheckoutScript.figures(
-                LlamaCppPeer.interpreter(), script, arguments, "if llama.cpp is missing, run " + LlamaCppPeer.INSTALL);
+        return CheckoutScript.figures(interpreter(), script, arguments, "if llama.cpp is missing, run " + INSTALL);
+    }
+
+    private static String interpreter() {
+        Path environment = Path.of(System.getProperty("user.home"), ".cache/autonet/llama-cpp/bin/python");
+        return Files.isExecutable(environment) ? environment.toString() : PyTorchPeer.interpreter();
     }
 
     /** Other processes load the model, so it need not fit in this heap. */
