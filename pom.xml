@@ -834,8 +834,6 @@
             </manifest>
             <manifestEntries>
               <Automatic-Module-Name>computer.autonet</Automatic-Module-Name>
-              <!-- For the class Autoid: see src/main/codegen/build.xml. -->
-              <Multi-Release>true</Multi-Release>
             </manifestEntries>
           </archive>
         </configuration>
