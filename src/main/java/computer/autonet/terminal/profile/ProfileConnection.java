@@ -72,7 +72,7 @@ public final class ProfileConnection implements Verification.Listener {
     }
 
     public static String unverifiedNote(HostPort gateway, String why) {
-        return "note: the answers of " + gateway + " are unverified, because " + why;
+        return "note: trusting " + gateway + " for balances and other network state, because " + why;
     }
 
     private NetworkClient from(Optional<TrustedCheckpoint> checkpoint) {
@@ -108,11 +108,11 @@ public final class ProfileConnection implements Verification.Listener {
             if (newest.isPresent() && known.isPresent()) {
                 newest = session.await(from(known).proofs().checkpoint());
             }
-            if (newest.isEmpty() || stale) {
-                return unverified(
-                        stale
-                                ? "the profile's checkpoint is too old"
-                                : "it has proved no recent checkpoint under rules version 5 or later");
+            if (stale) {
+                return unverified("the profile's checkpoint is too old");
+            }
+            if (newest.isEmpty()) {
+                return isOwnPracticeNetwork() ? from(Optional.empty()) : unverified("it gives no recent proof of them");
             }
             if (save(newest.get().number(), newest.get().trusted())) {
                 pins.put(ProfilePins.PROOFS, ProofMode.REQUIRED.toString());
@@ -125,6 +125,11 @@ public final class ProfileConnection implements Verification.Listener {
             warnUnlessLie(e);
             return unverified("no checkpoint could be verified");
         }
+    }
+
+    /** The user runs that gateway, and a new network has no validators until its first training. */
+    private boolean isOwnPracticeNetwork() {
+        return link.address().isLoopback() && pins.get(ProfilePins.PRACTICE).isPresent();
     }
 
     /** An honest gateway can fail in all other ways, for example after a restore. */

@@ -249,7 +249,7 @@ class JoinProcessesTest {
             assertThat(finished(0, elsewhere, show, "--profile=bob"))
                     .contains("10000 ATN", "replaces the gateways of profile 'bob'");
             assertThat(finished(0, elsewhere, show, "--gateway", network.gateway))
-                    .contains("9400 ATN", network.gateway + " are unverified")
+                    .contains("9400 ATN", "trusting " + network.gateway)
                     .doesNotContain("profile 'bob'");
             for (String variable : List.of("AUTONET_PROFILE=other", "AUTONET_GATEWAY=")) {
                 assertThat(finished(2, List.of(variable), "train", "rows.csv", "--budget=5", "--publish-data"))

@@ -128,7 +128,7 @@ class ProfileConnectionTest {
     @Test
     void invite16NothingIsSignedForAnotherNetworkThanTheFirstOrByAFalseClock() throws IOException {
         pay(place());
-        assertThat(notes).singleElement().asString().contains("a.test:1 are unverified");
+        assertThat(notes).singleElement().asString().contains("trusting a.test:1 for balances");
 
         lie = answer -> answer.setNetworkId(Ids.bytes(OTHER));
         assertThatThrownBy(() -> pay(place())).hasMessageStartingWith("WRONG_NETWORK: gateway a.test:1");
@@ -136,13 +136,31 @@ class ProfileConnectionTest {
         GatewayAddress unlisted = place();
         unlisted.gateway = "b.test:1";
         assertThat(open(unlisted).client().verifies()).isFalse();
-        assertThat(notes).singleElement().asString().contains("b.test:1 are unverified");
+        assertThat(notes).singleElement().asString().contains("trusting b.test:1 for balances");
         lie = answer -> answer.setNowMillis(
                 answer.getNowMillis() + Duration.ofMinutes(11).toMillis());
         assertThatThrownBy(() -> pay(place())).hasMessageStartingWith("CLOCK_SKEW: gateway a.test:1");
         assertThat(calls).doesNotContain("submit");
         assertThatThrownBy(open(place())::nowMillis).hasMessageStartingWith("CLOCK_SKEW");
         assertThat(received(place())).isEqualTo(Amount.ofTokens(1));
+    }
+
+    @Test
+    void invite17OnlyAPracticeNetworkOnThisMachineIsTrustedWithoutANote() throws IOException {
+        Path profile = store.folder("lab").resolve("profile.json");
+        Files.writeString(profile, "{\"gateway\":\"127.0.0.1:1\"}");
+        pay(place());
+        assertThat(notes)
+                .containsExactly("note: trusting 127.0.0.1:1 for balances and other network state,"
+                        + " because it gives no recent proof of them");
+
+        pins.put(ProfilePins.PRACTICE, "data/practice");
+        pay(place());
+        assertThat(notes).isEmpty();
+
+        Files.writeString(profile, "{\"gateway\":\"a.test:1\"}");
+        pay(place());
+        assertThat(notes).singleElement().asString().startsWith("note: trusting a.test:1");
     }
 
     @Test
@@ -191,7 +209,7 @@ class ProfileConnectionTest {
         GatewayAddress trusting = place();
         trusting.trustsGateway = true;
         assertThat(received(trusting)).isEqualTo(Amount.ofTokens(1));
-        assertThat(notes).singleElement().asString().contains("unverified", "--trust-gateway");
+        assertThat(notes).singleElement().asString().contains("note: trusting", "--trust-gateway");
     }
 
     @Test
@@ -201,7 +219,7 @@ class ProfileConnectionTest {
         Profile old = store.read("lab");
         store.write(old.withCheckpoint(OTHER));
         assertThat(open(place()).client().verifies()).isFalse();
-        assertThat(String.join("\n", notes)).contains("unverified", "warning: ", "CHECKPOINT_UNTRUSTED");
+        assertThat(String.join("\n", notes)).contains("note: trusting", "warning: ", "CHECKPOINT_UNTRUSTED");
         assertThat(checkpoint()).contains(OTHER);
 
         store.write(old);
@@ -267,7 +285,7 @@ class ProfileConnectionTest {
         pay(place());
         assertThat(received(place())).isEqualTo(Amount.ofTokens(1));
 
-        assertThat(String.join("\n", notes)).contains("read-only", "waiting").doesNotContain("unverified");
+        assertThat(String.join("\n", notes)).contains("read-only", "waiting").doesNotContain("note: trusting");
         assertThat(checkpoint()).contains(invited);
     }
 }
