@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
-/** Generates a page for each group of commands in {@code --help}, and their index with usages and shared flags. */
+/** Generates a page for each group of commands in {@code help all}, and their index with the shared flags. */
 final class CliReference {
     static final Path INDEX = Path.of("docs", "reference", "cli.md");
     static final Path FOLDER = Path.of("docs", "reference", "cli");
@@ -26,7 +26,6 @@ final class CliReference {
 
     private static final Pattern FLAG = Pattern.compile("(?m)^  (?:-\\w, |    )(--\\S+)(.*\n(?: {8,}.*\n)*)");
     private static final Pattern GROUP = Pattern.compile("(?m)^(\\S.*):\n(  [a-z].*\n(?: .*\n)*)");
-    private static final Pattern USAGE = Pattern.compile("(?m)^Usage: .*\n(?: +.*\n)*");
     private static final Pattern MEMBER = Pattern.compile("(?m)^  ([a-z][a-z-]*)");
 
     private record Flag(String name, String description) {
@@ -46,7 +45,7 @@ final class CliReference {
     private final Map<String, List<MatchResult>> shared = new TreeMap<>();
 
     CliReference(CommandLine root) {
-        this.groups = GROUP.matcher(root.getUsageMessage())
+        this.groups = GROUP.matcher(CommandGroups.all(root))
                 .results()
                 .map(group -> new Group(
                         group.group(1),
@@ -88,10 +87,6 @@ final class CliReference {
                         runnable(command).map(each -> link(group, each)).collect(Collectors.joining(", "))));
             }
         }
-        page.append("\n## Usage\n");
-        for (Group group : groups) {
-            group.commands().stream().flatMap(CliReference::runnable).forEach(each -> page.append(usage(group, each)));
-        }
         page.append("\n## Shared flags\n")
                 .append(
                         "A flag that a command's usage lists without describing it has the meaning given here.\n\n```\n");
@@ -110,20 +105,8 @@ final class CliReference {
 
     private static String link(Group group, CommandLine command) {
         String name = command.getCommandSpec().qualifiedName();
-        return "[%s](%s)".formatted(name.replaceFirst("^autonet (\\S+ )?", ""), target(group, command));
-    }
-
-    /** The compatibility check reads each command's required flags and arguments from this form. */
-    private static String usage(Group group, CommandLine command) {
-        String name = command.getCommandSpec().qualifiedName();
-        MatchResult usage =
-                USAGE.matcher(command.getUsageMessage()).results().findFirst().orElseThrow();
-        return "\n### %s\n```\n%s```\n[Full help](%s)\n".formatted(name, usage.group(), target(group, command));
-    }
-
-    private static String target(Group group, CommandLine command) {
-        return "cli/" + group.file() + "#"
-                + GeneratedPage.anchor(command.getCommandSpec().qualifiedName());
+        return "[%s](cli/%s#%s)"
+                .formatted(name.replaceFirst("^autonet (\\S+ )?", ""), group.file(), GeneratedPage.anchor(name));
     }
 
     Map<Path, String> pages() {
@@ -132,6 +115,7 @@ final class CliReference {
         return pages;
     }
 
+    /** The compatibility check reads each command's required flags and arguments from the usage below its heading. */
     private String page(Group group) {
         return "# " + group.heading() + "\n" + GeneratedPage.notice(HelpTest.class)
                 + "\n[The command line](../cli.md) lists all commands. A flag that is not described here is one of the "

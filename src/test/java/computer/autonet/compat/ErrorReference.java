@@ -29,12 +29,12 @@ import java.util.stream.Stream;
 final class ErrorReference {
     private static final String INTRODUCTION = """
             An error is one line, `CODE: cause; remedy`. Codes are never renamed, so scripts can match them; messages may change.
-            [Troubleshooting](trouble.md) explains the common errors, and [the command line](cli.md#exit-status) the exit statuses.
-            [Reading a result](results.md#warnings) lists the warnings about a score.
+            [Troubleshooting](../trouble.md) explains the common errors, and [the command line](cli.md#exit-status) the exit statuses.
+            [Reading a result](../models/results.md#warnings) lists the warnings about a score.
 
             The messages are taken from the source, with `…` for each value that is filled in. A code with many messages shows two of them.
             Text in italics describes a code whose message is computed. For refusals in the area `rules`, the
-            [specification](spec/README.md) lists the remedies by kind of process.
+            [specification](../spec/README.md) lists the remedies by kind of process.
             """;
 
     /** For the codes whose cause cannot be read from the place that names them. */
@@ -235,7 +235,8 @@ final class ErrorReference {
 
     /** A page explains the codes in the first column of its tables. The reasons for void attempts only look like codes. */
     private void readLinks(Path page) throws IOException {
-        String file = Checkout.name(Path.of("docs").relativize(page));
+        String name = Checkout.name(Path.of("docs").relativize(page)).replace(".md", "");
+        String file = Checkout.name(Path.of("docs", "reference").relativize(page));
         String anchor = "";
         boolean inCode = false;
         for (String line : Files.readAllLines(page)) {
@@ -243,7 +244,7 @@ final class ErrorReference {
             if (!inCode && line.matches("##+ .*")) {
                 anchor = "#" + GeneratedPage.anchor(line.replaceFirst("#+", ""));
             } else if (!inCode && line.startsWith("| ") && !anchor.equals("#void-attempts")) {
-                String link = "[" + file.replace(".md", "") + "](" + file + anchor + ")";
+                String link = "[" + name + "](" + file + anchor + ")";
                 matches(WORD, line.split("\\|", -1)[1])
                         .forEach(found -> entry(found.group(1)).links().add(link));
             }
@@ -259,7 +260,7 @@ final class ErrorReference {
         for (String code : codes) {
             String heading = Character.isUpperCase(code.charAt(0))
                     ? "## " + code.charAt(0) + "\n"
-                    : "## The OpenAI-compatible server\n[`serve`](serving.md) returns these as `error.code`.\n\n";
+                    : "## The OpenAI-compatible server\n[`serve`](../inference/serving.md) returns these as `error.code`.\n\n";
             if (!heading.equals(section)) {
                 section = heading;
                 page.append('\n').append(heading).append(GeneratedPage.tableHead("code", "area", "message", "see"));

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 public final class GeneratedPage {
     private static final boolean WRITES = Boolean.getBoolean("autonet.write-docs");
 
-    private static final List<String> PATHS =
-            List.of("docs/reference/cli.md", "docs/cli", "docs/reference/errors.md", "docs/reference/environment.md");
+    private static final List<String> PATHS = List.of(
+            "docs/reference/cli.md", "docs/reference/cli", "docs/reference/errors.md", "docs/reference/environment.md");
 
     private GeneratedPage() {}
 
