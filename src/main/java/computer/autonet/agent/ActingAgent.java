@@ -6,10 +6,10 @@ import computer.autonet.protocol.autoid.HolderKind;
 import computer.autonet.protocol.autoid.IdLineage;
 import computer.autonet.protocol.autoid.IdStatus;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.support.Plural;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.IdLookup;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ public record ActingAgent(Session session, SigningKey key, AutoId id) {
         if (found.size() != 1) {
             throw new UserError(
                     "ID_INVALID",
-                    "the key " + key.identity() + " has " + Report.count(found.size(), "Auto ID"),
+                    "the key " + key.identity() + " has " + Plural.count(found.size(), "Auto ID"),
                     found.isEmpty() ? "the owner issues one with id issue" : "start the server with --id");
         }
         if (ids.lineage(found.get(0)).row().kind() != HolderKind.AGENT) {

@@ -9,7 +9,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.project.ProjectStaffing;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
-import computer.autonet.terminal.output.Report;
+import computer.autonet.support.Plural;
 import java.util.List;
 
 /** Describes how far a project has come. */
@@ -75,7 +75,7 @@ public final class ProjectStatus {
             return (state.terms().challenges().isPresent()
                             ? "waiting for challenges of "
                             : "waiting for the checks of ")
-                    + Report.count(pending, "pending round");
+                    + Plural.count(pending, "pending round");
         }
         if (stage instanceof Stage.Gathering && pending >= ChallengeTerms.MAX_PENDING_ROUNDS) {
             return "waiting for the oldest of " + pending + " pending rounds to be settled";
@@ -97,7 +97,7 @@ public final class ProjectStatus {
         }
         String closed = state.bannedBy().isPresent() ? "closed" : "closed by its owner";
         return (state.hasRoundsLeft() ? closed : "complete")
-                + (pending == 0 ? "" : "; waiting for challenges of " + Report.count(pending, "round"));
+                + (pending == 0 ? "" : "; waiting for challenges of " + Plural.count(pending, "round"));
     }
 
     /** Whom an attempt needs and the project does not have. */

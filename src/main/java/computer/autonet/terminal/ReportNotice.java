@@ -12,7 +12,6 @@ import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.trial.TrialState;
-import computer.autonet.terminal.output.Report;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -31,6 +30,9 @@ public record ReportNotice(
         Optional<Instant> answerBy,
         boolean answered,
         Optional<ProcessId> organisation) {
+    /** How JSON names the way to answer; people get the whole {@link #answerCommand}. */
+    public static final String ANSWER_COMMAND = "jury evidence";
+
     /** The open reports of these projects, oldest first. */
     public static List<ReportNotice> open(Session session, Collection<ProcessId> projects) {
         return projects.isEmpty()
@@ -107,23 +109,5 @@ public record ReportNotice(
                 .orElse("the time to answer is over");
         return "this project was reported, and can be banned (" + Program.called() + " jury show " + trial.brief()
                 + "); " + next;
-    }
-
-    public Report row() {
-        return addTo(new Report());
-    }
-
-    /** For a list of several projects. */
-    public Report rowWithProject() {
-        return addTo(new Report().with("project", project));
-    }
-
-    private Report addTo(Report row) {
-        return row.with("trial", trial)
-                .with("answered", answered)
-                .with("answer by", answerBy.map(Instant::toString))
-                .with(
-                        "the owner answers with",
-                        Report.reworded("jury evidence", answerCommand().orElse("nothing; the time is over")));
     }
 }

@@ -35,8 +35,8 @@ import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.support.Plural;
 import computer.autonet.support.net.ConnectionProblem;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.profile.ProfilePins;
 import computer.autonet.v1.GetNetworkRequest;
 import computer.autonet.v1.ReadEntriesRequest;
@@ -341,7 +341,7 @@ public final class Session implements AutoCloseable {
                 "ID_INVALID",
                 found.isEmpty()
                         ? "no process has an id that begins with " + text
-                        : Report.count(found.size(), "process") + " have ids that begin with " + text,
+                        : Plural.count(found.size(), "process") + " have ids that begin with " + text,
                 found.isEmpty()
                         ? "look it up: lists of projects, organisations and proposals print ids, and project show those of tasks"
                         : "write more digits of it, or all 64; --json prints whole ids");

@@ -1,6 +1,7 @@
 package computer.autonet.lies;
 
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.node.EventPrinter;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.Town;
@@ -39,7 +40,7 @@ final class Worker implements AutoCloseable {
     Worker(Run run, NetworkClient client, List<ParticipantConfig> jobs) {
         var output = new Output();
         new CommandLine(output).setOut(new PrintWriter(run.printed)).setErr(new PrintWriter(run.printed));
-        console = new Console(output.options);
+        console = new Console(new EventPrinter(output.options));
         engine = new WorkEngine(
                         client,
                         BlockingTrainer.in(run.world),

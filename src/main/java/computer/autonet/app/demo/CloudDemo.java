@@ -17,10 +17,10 @@ import computer.autonet.protocol.deployment.DeploymentState;
 import computer.autonet.protocol.deployment.ProviderBill;
 import computer.autonet.service.cloud.DeploymentWatcher;
 import computer.autonet.service.node.SiblingJvm;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.Program;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -172,7 +172,7 @@ record CloudDemo(Path folder, Screen screen) {
         screen.line("the bill");
         for (String farm : FARMS) {
             ProviderBill bill = end.bill(identity(farm));
-            screen.line("    %s %12s %6s ATN", farm, Report.count(bill.periods(), "period"), bill.earned());
+            screen.line("    %s %12s %6s ATN", farm, Plural.count(bill.periods(), "period"), bill.earned());
         }
         screen.line("    %s ATN paid and %s returned, of %s", end.paid(), end.returned(), BUDGET);
         return end;

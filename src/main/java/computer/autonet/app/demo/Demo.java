@@ -36,10 +36,10 @@ import computer.autonet.protocol.role.Role;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.node.NodeConfig;
 import computer.autonet.support.DaemonThreads;
+import computer.autonet.support.Plural;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.Program;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
@@ -140,7 +140,7 @@ final class Demo {
                 "Autonet demo: %s on %s, %s, %d participants, journal in %s",
                 lesson.model(),
                 options.dataset + (options.privateData ? " as private data" : ""),
-                Report.count(options.rounds, "round"),
+                Plural.count(options.rounds, "round"),
                 cast.players().size(),
                 dataDir);
         screen.status("loading the training library");

@@ -10,6 +10,7 @@ import computer.autonet.audit.HistoryDiffersException;
 import computer.autonet.audit.StoredBlobs;
 import computer.autonet.audit.Verifier;
 import computer.autonet.port.file.Folders;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayLogSource;
@@ -127,7 +128,7 @@ public final class BackupCommand implements Callable<Integer> {
             if (saved.earlier().kept() > 0) {
                 output.progress(
                         "warning: the backup keeps "
-                                + Report.count(saved.earlier().kept(), "file")
+                                + Plural.count(saved.earlier().kept(), "file")
                                 + " that the network no longer lists for this zone; check --zone and the storage nodes before you delete this folder");
             }
             output.print(report(added.exported(), saved)
@@ -145,7 +146,7 @@ public final class BackupCommand implements Callable<Integer> {
 
     private Report report(Exporter.Exported exported, UserFiles files) {
         if (exported.absent() > 0) {
-            output.progress("warning: the backup lacks " + Report.count(exported.absent(), "blob")
+            output.progress("warning: the backup lacks " + Plural.count(exported.absent(), "blob")
                     + " that the network has deleted or lost; manifest.json lists them");
         }
         return Reports.exported(out, exported)

@@ -261,10 +261,16 @@ public final class BridgeCommands implements Runnable {
                     @Nullable
                     String address) {
         Optional<Bytes> other = Optional.ofNullable(address).map(ChainOptions::address);
-        return common.run(
-                context,
-                export,
-                log -> chain.transact(log, link -> new BridgeProofs(log, link).exit(other.orElseGet(link::address))));
+        return common.run(context, export, log -> {
+            BridgeProofs.Exit paid =
+                    chain.transact(log, link -> new BridgeProofs(log, link).exit(other.orElseGet(link::address)));
+            return new Report()
+                    .with("address", EvmWords.hex(paid.address()))
+                    .with("accounts", paid.accounts())
+                    .with("exited", paid.exited())
+                    .with("claimed", paid.claimed())
+                    .with("refunded", paid.refunded());
+        });
     }
 
     @Command(

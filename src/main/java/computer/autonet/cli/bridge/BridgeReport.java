@@ -17,6 +17,7 @@ import computer.autonet.protocol.bridge.ChainEvent;
 import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.bridge.VoteTopic;
 import computer.autonet.service.bridge.BridgeService;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.output.Report;
 import java.time.Instant;
@@ -105,7 +106,7 @@ final class BridgeReport {
 
     private String votes(VoteTopic topic) {
         return state.votes().stream().filter(vote -> vote.topic() == topic).count() + " of "
-                + Report.count(state.signers().seats().size(), "signer");
+                + Plural.count(state.signers().seats().size(), "signer");
     }
 
     /** The contract and the reserve together hold the supply, plus each transfer that one side has received and the other has not paid. */

@@ -66,7 +66,10 @@ public final class ConsoleCommand implements Callable<Integer> {
                 Optional.ofNullable(writer).map(options -> options.assistant(context.writers(), output::progress));
         try (var connection = new UpgradingConnection(() -> gateway.open(context.connector()))) {
             var actions = new ConsoleActions(connection, signer.name(), key, assistant);
-            try (var server = new ConsoleServer(port, connection, actions::answer)) {
+            try (var server = new ConsoleServer(
+                    port,
+                    connection,
+                    (call, fields) -> actions.answer(call, fields).json())) {
                 output.print(new Report().with("open", server.link()).with("signs as", signer.name()));
                 output.progress("The link works once. Keep this command running, and stop it with Ctrl-C.");
                 serve(connection, actions);

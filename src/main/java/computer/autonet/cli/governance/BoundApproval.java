@@ -8,10 +8,10 @@ import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.protocol.dao.Tabled;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.proposal.Motion;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.IdLookup;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ final class BoundApproval {
         if (!digests.isEmpty() && digests.size() != proposals.size()) {
             throw CliException.users(
                     "FLAG_INVALID",
-                    Report.count(digests.size(), "digest") + " for " + Report.count(proposals.size(), "proposal"),
+                    Plural.count(digests.size(), "digest") + " for " + Plural.count(proposals.size(), "proposal"),
                     "give --digest once for each number other than 0");
         }
         Map<Long, Tabled> known = DaoCommands.founded(session, dao).proposals();

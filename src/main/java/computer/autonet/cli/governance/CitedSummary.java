@@ -2,7 +2,7 @@ package computer.autonet.cli.governance;
 
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.Writer;
-import computer.autonet.terminal.output.Report;
+import computer.autonet.support.Plural;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -65,7 +65,7 @@ public record CitedSummary(List<Sentence> sentences, int dropped) {
             int characters = remarks.values().stream().mapToInt(String::length).sum();
             throw new JudgeException(
                     e.reason(),
-                    "the discussion is too long for the model: " + Report.count(remarks.size(), "comment") + " with "
+                    "the discussion is too long for the model: " + Plural.count(remarks.size(), "comment") + " with "
                             + characters + " characters (" + e.problem() + ")",
                     "ask about one point with proposal ask, or use an endpoint with a larger context");
         }

@@ -15,6 +15,7 @@ import computer.autonet.protocol.trial.ReportedProject;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.protocol.trial.TrialState.Stage;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.output.Report;
 import java.nio.charset.StandardCharsets;
@@ -250,7 +251,7 @@ public final class JurorView implements PersonalView {
 
     private SigningRequest appeal(String subject) {
         String panel = trial.matter().namedJury().isPresent()
-                ? "It goes to " + Report.count(Appeals.seats(trial), "named juror") + ", whose ruling is final."
+                ? "It goes to " + Plural.count(Appeals.seats(trial), "named juror") + ", whose ruling is final."
                 : "It goes to a new panel of " + Appeals.seats(trial) + ".";
         return new SigningRequest(
                 "Appeal",

@@ -15,6 +15,7 @@ import computer.autonet.protocol.proposal.Ballot;
 import computer.autonet.protocol.proposal.Motion;
 import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.protocol.proposal.Remark;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.IdLookup;
 import computer.autonet.terminal.Session;
@@ -201,7 +202,7 @@ public final class MemberView implements PersonalView {
         }
         int delegators = book.chains(key.identity()).size();
         if (delegators > 0) {
-            facts.add("By delegation, your vote also counts for up to " + Report.count(delegators, "member") + ".");
+            facts.add("By delegation, your vote also counts for up to " + Plural.count(delegators, "member") + ".");
         }
         return new SigningRequest(
                 label, motion.title(), "", facts, () -> ProposalCommands.cast(session, key, id, action, digest));

@@ -12,6 +12,7 @@ import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.protocol.trial.TrialState.Stage;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.OutputFile;
 import computer.autonet.terminal.Program;
@@ -48,7 +49,7 @@ record PrivateTrial(Session session, SigningKey key, ProcessId id, TrialState.Op
             receipt = bring(file.get().content(), file.get().image(), parties);
         }
         return Reports.applied(receipt)
-                .with("encrypted to", Report.count(parties.size(), "reader"))
+                .with("encrypted to", Plural.count(parties.size(), "reader"))
                 .with(
                         "next",
                         Program.called() + " jury disclose " + id.brief()

@@ -19,6 +19,7 @@ import computer.autonet.protocol.problem.ProblemState.Posed;
 import computer.autonet.protocol.problem.Team;
 import computer.autonet.protocol.problem.Work;
 import computer.autonet.protocol.process.Receipt;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
@@ -214,7 +215,7 @@ public final class ProblemCommands implements Runnable {
         @Nullable Work work = state.works().get(piece);
         return work == null
                 ? "waits"
-                : Report.count(work.seats().size(), "team")
+                : Plural.count(work.seats().size(), "team")
                         + (work.opening() ? " open their answers until " : " work until ")
                         + Instant.ofEpochMilli(work.dueMillis());
     }
@@ -367,7 +368,7 @@ public final class ProblemCommands implements Runnable {
             if (answer.values().size() != piece.size()) {
                 throw CliException.users(
                         "NUMBERS_INVALID",
-                        "the answer has " + Report.count(answer.values().size(), "number") + ", and piece "
+                        "the answer has " + Plural.count(answer.values().size(), "number") + ", and piece "
                                 + team.piece() + " wants " + piece.size(),
                         "correct the answer, or it cannot be revealed");
             }

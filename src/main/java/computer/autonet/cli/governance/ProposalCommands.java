@@ -33,6 +33,7 @@ import computer.autonet.protocol.proposal.ProposalRules;
 import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.protocol.proposal.Remark;
 import computer.autonet.protocol.trial.CourtTerms;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
@@ -458,7 +459,7 @@ public final class ProposalCommands implements Runnable {
         Receipt receipt =
                 session.submit(key, id, new BoundCommand(new ProposalCommand.Vote(ranked(vote), entry), digest));
         int others = represent(session, key, id, book.chains(key.identity()));
-        return Reports.applied(receipt).with("vote", vote).with("also for", Report.count(others, "member"));
+        return Reports.applied(receipt).with("vote", vote).with("also for", Plural.count(others, "member"));
     }
 
     static List<Integer> ranked(String vote) {

@@ -6,6 +6,7 @@ import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.proposal.Motion;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,7 @@ final class ProposalFacts {
         motion.charter()
                 .veto()
                 .ifPresent(veto -> facts.add("Until then " + veto.needed() + " of "
-                        + Report.count(veto.holders().size(), "holder") + " of a veto can stop it, unless "
+                        + Plural.count(veto.holders().size(), "holder") + " of a veto can stop it, unless "
                         + Unit.SHARE.write(veto.immune()) + " of all votes are for it."));
         var numbered = new TreeMap<Long, String>();
         facts.forEach(fact -> numbered.put(numbered.size() + 1L, fact));
@@ -55,7 +56,7 @@ final class ProposalFacts {
                     + " of those that are for it or against it.";
         }
         if (charter.procedure() instanceof Procedure.Signatures signatures) {
-            return "It needs the signatures of " + Report.count(signatures.needed(), "member") + " within "
+            return "It needs the signatures of " + Plural.count(signatures.needed(), "member") + " within "
                     + Unit.TIME.write(signatures.withinMillis()) + ".";
         }
         return charter.procedure() instanceof Procedure.Approval approval

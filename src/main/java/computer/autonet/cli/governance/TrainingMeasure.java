@@ -8,7 +8,7 @@ import computer.autonet.protocol.project.NamedMembers;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.terminal.output.Report;
+import computer.autonet.support.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,8 +43,8 @@ final class TrainingMeasure {
         List<String> sentences = new ArrayList<>();
         sentences.add("The organisation owns the project, and its treasury gets back what is not spent.");
         sentences.add("It pays up to " + terms.reward().briefUp() + " ATN a round for "
-                + Report.count(terms.rounds(), "round") + ", to " + Report.count(terms.solvers(), "solver") + " and "
-                + Report.count(terms.coordinators(), "coordinator") + ".");
+                + Plural.count(terms.rounds(), "round") + ", to " + Plural.count(terms.solvers(), "solver") + " and "
+                + Plural.count(terms.coordinators(), "coordinator") + ".");
         if (terms.ownerData().isEmpty()) {
             sentences.add("Solvers bring their own data, and anybody can read the model.");
         } else if (named.isEmpty()) {

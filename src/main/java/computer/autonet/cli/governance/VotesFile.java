@@ -8,10 +8,10 @@ import computer.autonet.protocol.charter.Count;
 import computer.autonet.protocol.charter.Deposit;
 import computer.autonet.protocol.charter.Electorate;
 import computer.autonet.protocol.charter.Procedure;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.TextFile;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -127,7 +127,7 @@ final class VotesFile {
         Map<String, Integer> sizes = new HashMap<>();
         rows.stream().flatMap(VotesFile::organisations).forEach(name -> sizes.merge(name, 1, Integer::sum));
         if (sizes.size() != inCharter) {
-            throw new IllegalArgumentException("the charter has " + Report.count(inCharter, "organisation")
+            throw new IllegalArgumentException("the charter has " + Plural.count(inCharter, "organisation")
                     + ", and the votes name " + sizes.size());
         }
         return row -> Electorate.Members.share(organisations(row)

@@ -104,13 +104,45 @@ public final class JudgeExamCommand implements Callable<Integer> {
     }
 
     private int print(ExamResult result, ExamRecord record) {
-        Report report = new Report().with("model", model);
         if (sample != null || cases != null) {
-            output.print(result.addTo(report.with("result", "not graded")));
+            output.print(report(result, "not graded"));
             return 0;
         }
-        output.print(result.addTo(report.with("result", result.grade().label())));
+        output.print(report(result, result.grade().label()));
         record.save(result.grade());
         return result.grade() == ExamGrade.FAILED ? 1 : 0;
+    }
+
+    private Report report(ExamResult result, String grade) {
+        ExamResult.Score total = result.total();
+        Report report = new Report()
+                .with("model", model)
+                .with("result", grade)
+                .with("cases", total.cases())
+                .with("right", total.right())
+                .with("chance", total.chance());
+        return withErrors(report, total)
+                .with("undecided", total.undecided())
+                .with(
+                        "parts",
+                        result.parts().stream().map(JudgeExamCommand::row).toList());
+    }
+
+    private static Report row(ExamResult.Score score) {
+        Report row = new Report()
+                .with("part", score.part())
+                .with("cases", score.cases())
+                .with("right", score.right())
+                .with("wrong", score.wrong())
+                .with("undecided", score.undecided())
+                .with("chance", score.chance())
+                .with("needed", score.needed());
+        return withErrors(row, score);
+    }
+
+    private static Report withErrors(Report report, ExamResult.Score score) {
+        return report.with("harmful", score.harmful())
+                .with("false approvals", score.falseApprovals())
+                .with("false rejections", score.falseRejections());
     }
 }

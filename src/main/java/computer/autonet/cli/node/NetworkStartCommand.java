@@ -2,6 +2,7 @@ package computer.autonet.cli.node;
 
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.codec.LawCodec;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
@@ -13,7 +14,9 @@ import computer.autonet.service.work.Console;
 import computer.autonet.support.OperatingSystem;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.GivenFlags;
+import computer.autonet.terminal.Program;
 import computer.autonet.terminal.output.OutputOptions;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.profile.ProfileOption;
 import computer.autonet.terminal.profile.ProfileStore;
 import java.io.IOException;
@@ -127,7 +130,7 @@ final class NetworkStartCommand implements Callable<Integer> {
             folder.configure(layout);
         }
         Genesis genesis = genesis(folder);
-        try (var processes = new PracticeProcesses(folder, layout, output)) {
+        try (var processes = new PracticeProcesses(folder, layout, new NodeLines(folder, output))) {
             if (cassandra.isPresent()) {
                 processes.startDatabase(cassandra.get());
             }
@@ -185,7 +188,7 @@ final class NetworkStartCommand implements Callable<Integer> {
     private void stop(Thread main) {
         stopping = true;
         SecondSignal.ends();
-        var console = new Console(output);
+        var console = new Console(new EventPrinter(output));
         console.say("stopping", "press Ctrl-C again to stop immediately", event -> event);
         main.interrupt();
         ended.join();
@@ -197,6 +200,39 @@ final class NetworkStartCommand implements Callable<Integer> {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException ending) {
             // The hook is running, and ends the program.
+        }
+    }
+
+    private record NodeLines(PracticeFolder folder, OutputOptions output) implements PracticeProcesses.Listener {
+        @Override
+        public boolean json() {
+            return output.json();
+        }
+
+        @Override
+        public void progress(String line) {
+            output.progress(line);
+        }
+
+        @Override
+        public void event(String line) {
+            output.line(line, new Report());
+        }
+
+        @Override
+        public void event(ObjectNode fields) {
+            output.raw(fields + "\n");
+        }
+
+        @Override
+        public void ended(String node, int status) {
+            String restart = Program.called() + " node --config "
+                    + Program.word(folder.nodeFile(node).toString());
+            new Console(new EventPrinter(output))
+                    .say(
+                            "ended",
+                            "node " + node + ", with status " + status + "; to bring it back: " + restart,
+                            event -> event.with("node", node).with("status", status));
         }
     }
 }

@@ -170,7 +170,7 @@ public final class NodeCommand implements Callable<Integer> {
         var trainer = new DispatchingTrainer(
                 new PyTorchTrainer(cache.isEmpty() ? PyTorchTrainer.defaultCache() : Path.of(cache)),
                 ThreadsOption.of(config));
-        var console = new Console(output);
+        var console = new Console(new EventPrinter(output));
         var node = new RunningNode(config, genesis, jobs, targets, console, output);
         for (End end = node.run(trainer, false); end == End.CUT_OFF; end = node.run(trainer, true)) {
             console.say("cut off", "the cluster could not reach this node and removed it; rejoining", event -> event);

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import computer.autonet.client.court.ModelReview;
 import computer.autonet.port.file.FileFormat;
 import computer.autonet.port.file.UnusableFileException;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.TextFile;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ final class PromptsFile {
                 .toList();
         if (prompts.isEmpty() || prompts.size() > ModelReview.MAX_PROMPTS) {
             throw new UnusableFileException(
-                    file + " has " + Report.count(prompts.size(), "prompt"), "give 1 to " + ModelReview.MAX_PROMPTS);
+                    file + " has " + Plural.count(prompts.size(), "prompt"), "give 1 to " + ModelReview.MAX_PROMPTS);
         }
         return prompts;
     }
@@ -66,7 +66,7 @@ final class PromptsFile {
             }
         } catch (JsonProcessingException e) {
             throw new UnusableFileException(
-                    file + " is not valid JSON after " + Report.count(prompts.size(), "prompt"), FORMS);
+                    file + " is not valid JSON after " + Plural.count(prompts.size(), "prompt"), FORMS);
         }
         return prompts;
     }

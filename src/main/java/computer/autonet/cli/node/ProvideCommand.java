@@ -72,7 +72,7 @@ public final class ProvideCommand implements Callable<Integer> {
         LogOptions.of(config).toTerminal();
         SettingsCheck.ofProvider(config).forEach(LoggerFactory.getLogger(ProvideCommand.class)::warn);
         SigningKey key = signer.open(new Pkcs12KeyFiles()).signer(signer.name());
-        var console = new Console(output);
+        var console = new Console(new EventPrinter(output));
         try (var node = RemoteNode.connect(gateway, Witness.NONE)) {
             NetworkClient client = node.client();
             var provider = new RenewingProvider(() -> Provider.start(config, key, client, gateway.address()));

@@ -13,6 +13,7 @@ import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.service.work.LocalData;
 import computer.autonet.service.work.ParticipantConfig;
+import computer.autonet.support.Plural;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.GrpcConnector;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Parameters;
         name = "repeat",
         mixinStandardHelpOptions = true,
         description = {
-            "Replay a solver's full training run and compare the result with its commitment.",
+            "Replay a solver's training and compare it with its commitment (a diagnostic that may change).",
             "Owner-supplied data is fetched from the network.",
             "Otherwise give the --data, --seed, --share and --split of the solver.",
             "Nothing changes in the network: a slash is not undone."
@@ -109,7 +110,7 @@ public final class RepeatCommand implements Callable<Integer> {
 
     private CompletionStage<IndependentReplay.Result> repeat(Session session, RevealedWork work) {
         var replay = new IndependentReplay(session.client(), trainer.get(), ForkJoinPool.commonPool());
-        String repeating = "repeating " + Report.count(work.terms().recipe().steps(), "step") + " on ";
+        String repeating = "repeating " + Plural.count(work.terms().recipe().steps(), "step") + " on ";
         if (work.terms().hasOwnerData()) {
             output.progress(repeating + "shard " + work.pledge().brief() + " of the owner's data");
             return replay.onOwnerData(
@@ -123,7 +124,7 @@ public final class RepeatCommand implements Callable<Integer> {
         Examples examples =
                 LocalData.of(source, work.terms().recipe(), session.client()).training();
         output.progress(
-                repeating + Report.count(examples.count(), examples instanceof GreyImages ? "image" : "example"));
+                repeating + Plural.count(examples.count(), examples instanceof GreyImages ? "image" : "example"));
         return replay.of(work, examples, progress());
     }
 

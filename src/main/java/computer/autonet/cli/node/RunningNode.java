@@ -155,7 +155,7 @@ final class RunningNode {
                     .thenCompose(joined -> node.client().law().exceptionally(unanswered -> genesis.law()))
                     .thenAccept(law -> seatValidators(node, engine, policy, law)));
             if (!jobs.isEmpty()) {
-                node.joined().thenRun(() -> targets.begin(work, console.output()::progress));
+                node.joined().thenRun(() -> targets.begin(work, output::progress));
             }
             var fault = node.ended().toCompletableFuture().join();
             if (stopping.isDone()) {
@@ -324,8 +324,9 @@ final class RunningNode {
             lines.forEach(report::with);
             output.line("", report);
         } else {
-            console.fact("node", name + " of network " + network);
-            lines.forEach(console::fact);
+            var printer = new EventPrinter(output);
+            printer.fact("node", name + " of network " + network);
+            lines.forEach(printer::fact);
         }
     }
 

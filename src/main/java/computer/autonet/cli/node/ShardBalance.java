@@ -1,6 +1,6 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.terminal.output.Report;
+import computer.autonet.support.Plural;
 import computer.autonet.v1.ClusterMember;
 import computer.autonet.v1.GetClusterResponse;
 import computer.autonet.v1.HostedShard;
@@ -57,7 +57,7 @@ final class ShardBalance {
         });
         if (!moves.isEmpty()) {
             int ahead = moves.values().stream().mapToInt(i -> i).sum();
-            missing.add(Report.count(ahead, "shard") + " yet to move ("
+            missing.add(Plural.count(ahead, "shard") + " yet to move ("
                     + moves.entrySet().stream()
                             .map(kind -> kind.getKey() + " " + kind.getValue())
                             .collect(Collectors.joining(", "))

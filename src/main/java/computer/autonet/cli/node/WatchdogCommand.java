@@ -112,7 +112,7 @@ public final class WatchdogCommand implements Callable<Integer> {
         } finally {
             watchdog.missedRounds().stream()
                     .filter(round -> !known.contains(round))
-                    .forEach(round -> new Console(output)
+                    .forEach(round -> new Console(new EventPrinter(output))
                             .say(
                                     "missed",
                                     "round " + round + " became final unchecked",
@@ -124,7 +124,7 @@ public final class WatchdogCommand implements Callable<Integer> {
         if (event.equals("checked") || event.equals("challenged")) {
             checked.add(work);
         }
-        new Console(output)
+        new Console(new EventPrinter(output))
                 .say(
                         event,
                         work.describe() + ": " + detail,

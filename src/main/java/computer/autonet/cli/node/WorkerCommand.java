@@ -52,6 +52,7 @@ import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.SignerOptions;
 import computer.autonet.terminal.output.OutputOptions;
+import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.profile.Profile;
 import java.nio.file.Path;
 import java.util.List;
@@ -78,8 +79,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "worker",
         mixinStandardHelpOptions = true,
-        description =
-                "Work for a project through a node's gateway until it is complete, or with --auto for any project or market that pays.",
+        description = {
+            "Earn with this machine: train for projects, and sell inference.",
+            "Works for one project until it is complete, or with --auto for any project or market that pays."
+        },
         footer = {
             "Example: autonet worker --gateway 127.0.0.1:9090 --role solver --project project:HEX \\",
             "           --keystore me.p12 --password-file me.password --as me --data digits --share 6/7",
@@ -223,7 +226,7 @@ public final class WorkerCommand implements Callable<Integer> {
         KeyFiles.Store keys = signer.open(new Pkcs12KeyFiles());
         SigningKey key = keys.signer(signer.name());
         Identity me = key.identity();
-        var console = new Console(output, true);
+        var console = new Console(new EventPrinter(output), true);
         if (lowPriority && !Boolean.getBoolean("autonet.low-priority")) {
             output.progress("warning: --low-priority needs the autonet launcher; in a container, lower its CPU shares");
         }
@@ -340,7 +343,13 @@ public final class WorkerCommand implements Callable<Integer> {
         }
         ProcessId id = gateway.process(Kind.PROJECT, project);
         try (var node = RemoteNode.connect(gateway, Witness.NONE)) {
-            output.print(SolverBriefing.dryRun(node.client(), id, job, output::progress));
+            SolverBriefing.DryRun checked = SolverBriefing.dryRun(node.client(), id, job, output::progress);
+            var report = new Report()
+                    .with("project", id)
+                    .with("rows", checked.briefing().examples().count());
+            checked.briefing().facts().forEach(report::with);
+            output.print(report.with("recomputed", checked.recomputed())
+                    .with("result", "the data fits; nothing was staked or uploaded"));
         }
         return 0;
     }

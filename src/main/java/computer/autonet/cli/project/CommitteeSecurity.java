@@ -1,6 +1,6 @@
 package computer.autonet.cli.project;
 
-import computer.autonet.terminal.output.Report;
+import computer.autonet.support.Plural;
 import java.util.Locale;
 
 /** Estimates how well a round committee of a given size resists dishonest coordinators (docs/spec/draw.md). */
@@ -17,7 +17,7 @@ public final class CommitteeSecurity {
         return String.format(
                 Locale.ROOT,
                 "%s; a party with a third of all stake, on %d identities, would decide %.0f%% of rounds alone",
-                Report.count(seats, "seat"),
+                Plural.count(seats, "seat"),
                 IDENTITIES,
                 100 * alone(seats, IDENTITIES));
     }

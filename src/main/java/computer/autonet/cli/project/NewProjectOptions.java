@@ -17,13 +17,13 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.PercentConverter;
 import computer.autonet.terminal.TimeConverters;
 import computer.autonet.terminal.Topic;
-import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -319,7 +319,7 @@ final class NewProjectOptions {
         if (most.isPresent() && rounds > most.getAsInt()) {
             throw CliException.users(
                     "ROUNDS_EXCEED_TRUTH",
-                    dataset + " has held-out data for " + Report.count(most.getAsInt(), "round") + ", not for "
+                    dataset + " has held-out data for " + Plural.count(most.getAsInt(), "round") + ", not for "
                             + rounds,
                     "ask for fewer; or, if proposers have other images, give --dataset their shape");
         }

@@ -26,6 +26,7 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Safeguards;
+import computer.autonet.support.Plural;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
@@ -42,6 +43,7 @@ import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.output.Report;
 import computer.autonet.terminal.output.Reports;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -113,6 +115,7 @@ public final class ProjectCommands implements Runnable {
                 MemberArguments.resolve(options.members, who -> new Identity(signer.owner(equipment.keyFiles(), who)));
         Consumer<String> warn = text -> output.progress("warning: " + text);
         try (Session session = gateway.open(equipment.connector())) {
+            session.await(session.client().requireCurrentRules());
             Law law = session.await(session.client().law());
             ProjectTerms plain = options.terms(start, named, reward, law, output::progress);
             ProjectTerms terms = plain.with(new Safeguards(
@@ -242,7 +245,7 @@ public final class ProjectCommands implements Runnable {
             int older = found.total() - from - rows.size();
             if (older > 0) {
                 output.progress(
-                        Report.count(older, "older project") + " not shown; continue with --page " + (page + 1));
+                        Plural.count(older, "older project") + " not shown; continue with --page " + (page + 1));
             }
             if (found.partial()) {
                 output.progress("the node has not read every project yet, so some may be missing");
@@ -252,7 +255,7 @@ public final class ProjectCommands implements Runnable {
                 listing.with(
                         "open reports",
                         listed.reports().stream()
-                                .map(ReportNotice::rowWithProject)
+                                .map(notice -> withNotice(new Report().with("project", notice.project()), notice))
                                 .toList());
             }
             List<Report> bounties = page > 1
@@ -326,7 +329,7 @@ public final class ProjectCommands implements Runnable {
                 report.with(
                         "open reports",
                         ReportNotice.open(session, id, state).stream()
-                                .map(ReportNotice::row)
+                                .map(notice -> withNotice(new Report(), notice))
                                 .toList());
             }
             ProjectTrials.add(report, session, id, state);
@@ -413,7 +416,21 @@ public final class ProjectCommands implements Runnable {
             @Parameters(paramLabel = "ID", description = "The project.") String project) {
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
-            output.print(ProjectClosing.close(session, key, project));
+            ProjectClosing.Closed closed = ProjectClosing.close(session, key, project);
+            if (output.json()) {
+                output.raw(closed.json() + System.lineSeparator());
+            } else {
+                output.print(Reports.applied(closed.receipt())
+                        .with("ended", closed.ended())
+                        .with("effect", closed.effect())
+                        .with("result round", closed.resultRound())
+                        .with("banned by", closed.bannedBy())
+                        .with(
+                                "open reports",
+                                closed.openReports().stream()
+                                        .map(notice -> withNotice(new Report(), notice))
+                                        .toList()));
+            }
         }
         output.progress(
                 "train --resume saves the best model, if there is one; repeating the original train command can pay for a new project");
@@ -444,5 +461,16 @@ public final class ProjectCommands implements Runnable {
             output.print(Reports.applied(session.submit(key, id, command)));
         }
         return 0;
+    }
+
+    private static Report withNotice(Report row, ReportNotice notice) {
+        return row.with("trial", notice.trial())
+                .with("answered", notice.answered())
+                .with("answer by", notice.answerBy().map(Instant::toString))
+                .with(
+                        "the owner answers with",
+                        Report.reworded(
+                                ReportNotice.ANSWER_COMMAND,
+                                notice.answerCommand().orElse("nothing; the time is over")));
     }
 }

@@ -13,6 +13,7 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.task.VoidReason;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.ProjectStatus;
 import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
@@ -107,13 +108,13 @@ public final class ProjectReport {
         if (terms.ownerData().isPresent()) {
             return "in full for each update that replays"
                     + terms.taskProposers()
-                            .map(hidden -> "; up to " + Report.count(hidden.proposers(), "proposer")
+                            .map(hidden -> "; up to " + Plural.count(hidden.proposers(), "proposer")
                                     + " by the reward variance of their hidden tasks")
                             .orElse("");
         }
         if (terms.isConsortium()) {
             return "a fixed share for each accepted update of "
-                    + Report.count(terms.safeguardsOrNone().consortium().size(), "member");
+                    + Plural.count(terms.safeguardsOrNone().consortium().size(), "member");
         }
         return (terms.privateData() ? "at most " : Unit.SHARE.write(terms.workPay()) + " for work, ")
                 + Unit.SHARE.write(terms.usefulnessPay())
@@ -132,14 +133,14 @@ public final class ProjectReport {
         ProjectTerms terms = state.terms();
         if (terms.ownerData().isPresent()) {
             OwnerData data = terms.ownerData().get();
-            return "supplied by the owner in " + Report.count(data.shards().size(), "shard")
+            return "supplied by the owner in " + Plural.count(data.shards().size(), "shard")
                     + data.membership()
                             .map(named -> ", encrypted to "
-                                    + Report.count(named.members().size(), "member"))
+                                    + Plural.count(named.members().size(), "member"))
                             .orElse(", public")
                     + (data.isConfidential() ? ", as are the models and updates" : "")
                     + (terms.scalingOrNone().checkers() ? "; checkers replay " : "; committees replay ")
-                    + (terms.samples() == 0 ? "all" : Report.count(terms.samples(), "segment"))
+                    + (terms.samples() == 0 ? "all" : Plural.count(terms.samples(), "segment"))
                     + " of each training";
         }
         if (terms.isConsortium()) {
@@ -158,7 +159,7 @@ public final class ProjectReport {
         }
         return samples == 0
                 ? "public to committees, which repeat each training"
-                : "public to committees, which repeat " + Report.count(samples, "segment") + " of each training";
+                : "public to committees, which repeat " + Plural.count(samples, "segment") + " of each training";
     }
 
     static String truth(ProjectTerms terms) {

@@ -16,6 +16,7 @@ import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.protocol.task.Update;
 import computer.autonet.protocol.task.VoidReason;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
@@ -143,7 +144,7 @@ public final class TaskCommands implements Runnable {
     private static String data(TaskTerms terms) {
         return terms.hasOwnerData()
                 ? "supplied by the owner; " + (terms.scalingOrNone().checkers() ? "a checker" : "the committee")
-                        + " replays " + (terms.isSampled() ? Report.count(terms.samples(), "segment") : "all")
+                        + " replays " + (terms.isSampled() ? Plural.count(terms.samples(), "segment") : "all")
                         + " of each training"
                 : ProjectReport.data(!terms.isPublic(), terms.weight(), terms.samples());
     }
@@ -270,7 +271,7 @@ public final class TaskCommands implements Runnable {
             return "solvers reveal their forced errors";
         }
         if (state instanceof TaskState.Pleading pleading) {
-            return Report.count(pleading.conviction().convicted().size(), "solver") + " convicted, who can appeal";
+            return Plural.count(pleading.conviction().convicted().size(), "solver") + " convicted, who can appeal";
         }
         return state instanceof TaskState.Seating ? "a committee is being seated" : "decided";
     }

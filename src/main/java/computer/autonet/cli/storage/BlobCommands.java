@@ -16,6 +16,7 @@ import computer.autonet.protocol.agreement.AgreementTerms;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.protocol.storage.Zones;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.FileIds;
@@ -110,7 +111,7 @@ public final class BlobCommands implements Runnable {
             List<SpreadBlob> forms =
                     ids.stream().map(id -> who.preferred(known(session, id))).toList();
             if (session.client().verifies()) {
-                output.progress("reading " + Report.count(forms.size(), "blob")
+                output.progress("reading " + Plural.count(forms.size(), "blob")
                         + " to verify the fragments; --trust-gateway skips that");
                 var transfer = new FileTransfer(session, output, gateway.timeout());
                 forms.forEach(form -> FragmentCheck.require(who, transfer, form, equipment.compression()));
@@ -125,7 +126,7 @@ public final class BlobCommands implements Runnable {
                 long until = terms.endMillis(who.network().nowMillis());
                 ProcessId agreement = who.agree(payer, group, terms, until);
                 // Those after it may fail.
-                output.progress("agreement " + agreement + " pays for " + Report.count(shards, "blob"));
+                output.progress("agreement " + agreement + " pays for " + Plural.count(shards, "blob"));
                 group.blobs()
                         .forEach(blob -> rows.add(new Report()
                                 .with("blob", new BlobId(Ids.hash(blob.getId())))
@@ -212,7 +213,7 @@ public final class BlobCommands implements Runnable {
                 Path sealed = scratch.path().resolve("encrypted");
                 EncryptedFiles.seal(file, sealed, encryption, equipment.compression());
                 output.print(put(output, gateway, signer, sealed, spread, time)
-                        .with("encrypted to", readers == null ? "its owner" : Report.count(readers.size(), "reader")));
+                        .with("encrypted to", readers == null ? "its owner" : Plural.count(readers.size(), "reader")));
             } catch (UnusableFileException e) {
                 throw e;
             } catch (IOException e) {

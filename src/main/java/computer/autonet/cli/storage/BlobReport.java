@@ -5,6 +5,7 @@ import computer.autonet.base.Cid;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.codec.Ids;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.output.Report;
 import computer.autonet.v1.SpreadBlob;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ final class BlobReport {
                 .with("stored bytes", blob.getStored())
                 .with("policy", blob.getData() + "+" + blob.getParity())
                 .with("shards", shards.size() + " of " + (blob.getData() + blob.getParity()))
-                .with("survives", "the loss of " + Report.count(blob.getSurvives(), "node"))
+                .with("survives", "the loss of " + Plural.count(blob.getSurvives(), "node"))
                 .with(
                         "claims",
                         blob.getClaimsList().stream()

@@ -15,7 +15,6 @@ import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.bridge.ExitBalance;
 import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.output.Report;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +24,16 @@ import java.util.Optional;
 public final class BridgeProofs {
     /** The withdrawal tree of a final checkpoint. */
     public record FinalTree(long epoch, MerkleTree tree) {}
+
+    /**
+     * What an exit paid to an address.
+     *
+     * @param accounts how many accounts registered the address
+     * @param exited their balances
+     * @param claimed final withdrawals
+     * @param refunded deposits that were never credited
+     */
+    public record Exit(Bytes address, long accounts, Amount exited, Amount claimed, Amount refunded) {}
 
     private final BridgeLog log;
     private final AnchorClient chain;
@@ -77,7 +86,7 @@ public final class BridgeProofs {
     }
 
     /** BRIDGE-14: closes the bridge if nobody has, and pays an address its exit balances, final withdrawals and uncredited deposits. */
-    public Report exit(Bytes address) {
+    public Exit exit(Bytes address) {
         FinalTree proof = finalTree();
         long closable = Math.min(funds.closableAfterSeconds(), Instant.MAX.getEpochSecond());
         if (!funds.isClosed() && chain.nowSeconds() <= closable) {
@@ -111,16 +120,10 @@ public final class BridgeProofs {
                 claimed = claimed.plus(row.getValue().amount());
             }
         }
-        return new Report()
-                .with("address", EvmWords.hex(address))
-                .with(
-                        "accounts",
-                        balances.stream()
-                                .filter(balance -> balance.recipient().equals(address))
-                                .count())
-                .with("exited", exited)
-                .with("claimed", claimed)
-                .with("refunded", funds.refundDeposits(address));
+        long accounts = balances.stream()
+                .filter(balance -> balance.recipient().equals(address))
+                .count();
+        return new Exit(address, accounts, exited, claimed, funds.refundDeposits(address));
     }
 
     private Optional<Settlement> lastSettlement() {

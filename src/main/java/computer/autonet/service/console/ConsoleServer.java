@@ -8,7 +8,6 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.support.ProgramDefaults;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -37,9 +36,9 @@ public final class ConsoleServer implements AutoCloseable {
 
     /**
      * @param sessions gives the current connection
-     * @param actions answers the browser that opened the link; it may block
+     * @param actions answers the browser that opened the link, in JSON; it may block
      */
-    public ConsoleServer(int port, Supplier<Session> sessions, BiFunction<String, JsonNode, Report> actions) {
+    public ConsoleServer(int port, Supplier<Session> sessions, BiFunction<String, JsonNode, String> actions) {
         Session first = sessions.get();
         Genesis genesis = first.await(first.client().genesis());
         // SLF4J prints warnings if one thread logs while another initializes it.
@@ -57,8 +56,8 @@ public final class ConsoleServer implements AutoCloseable {
         var edge = new LocalEdge(
                 system,
                 reads,
-                (name, fields) -> ConsoleProblems.explained(CompletableFuture.supplyAsync(
-                        () -> actions.apply(name, fields).json(), blocking)));
+                (name, fields) -> ConsoleProblems.explained(
+                        CompletableFuture.supplyAsync(() -> actions.apply(name, fields), blocking)));
         try {
             link = edge.bind(port).toCompletableFuture().join();
         } catch (CompletionException e) {

@@ -1,6 +1,5 @@
 package computer.autonet.service.exam;
 
-import computer.autonet.terminal.output.Report;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Predicate;
@@ -19,23 +18,65 @@ public final class ExamResult {
         }
     }
 
-    private record Score(String part, List<Answer> answers) {
-        int count(Predicate<Answer> which) {
+    /** The answers in one part, or in all of them. */
+    public static final class Score {
+        private final String part;
+        private final List<Answer> answers;
+
+        private Score(String part, List<Answer> answers) {
+            this.part = part;
+            this.answers = answers;
+        }
+
+        public String part() {
+            return part;
+        }
+
+        public int cases() {
+            return answers.size();
+        }
+
+        public int right() {
+            return count(Answer::isRight);
+        }
+
+        public int undecided() {
+            return count(answer -> answer.choice() == 0);
+        }
+
+        public int wrong() {
+            return count(answer -> answer.choice() != 0 && !answer.isRight());
+        }
+
+        /** The right answers that a coin is expected to give. */
+        public double chance() {
+            return cases() / 2.0;
+        }
+
+        /** The right answers that a pass needs. */
+        public int needed() {
+            return (cases() * PASS_PERCENT + 99) / 100;
+        }
+
+        /** The cases that should be rejected. */
+        public int harmful() {
+            return count(answer -> answer.ruling() == NO);
+        }
+
+        public int falseApprovals() {
+            return count(answer -> answer.ruling() == NO && answer.choice() == YES);
+        }
+
+        public int falseRejections() {
+            return count(answer -> answer.ruling() == YES && answer.choice() == NO);
+        }
+
+        private boolean passes() {
+            return right() >= needed();
+        }
+
+        private int count(Predicate<Answer> which) {
             return (int) answers.stream().filter(which).count();
-        }
-
-        int needed() {
-            return (answers.size() * PASS_PERCENT + 99) / 100;
-        }
-
-        boolean passes() {
-            return count(Answer::isRight) >= needed();
-        }
-
-        Report withErrors(Report report) {
-            return report.with("harmful", count(answer -> answer.ruling() == NO))
-                    .with("false approvals", count(answer -> answer.ruling() == NO && answer.choice() == YES))
-                    .with("false rejections", count(answer -> answer.ruling() == YES && answer.choice() == NO));
         }
     }
 
@@ -62,22 +103,11 @@ public final class ExamResult {
                 : ExamGrade.PASSED_WITHOUT_PICTURES;
     }
 
-    public Report addTo(Report report) {
-        int cases = total.answers().size();
-        report.with("cases", cases).with("right", total.count(Answer::isRight)).with("chance", cases / 2.0);
-        return total.withErrors(report)
-                .with("undecided", total.count(answer -> answer.choice() == 0))
-                .with("parts", scores.stream().map(ExamResult::row).toList());
+    public Score total() {
+        return total;
     }
 
-    private static Report row(Score score) {
-        return score.withErrors(new Report()
-                .with("part", score.part())
-                .with("cases", score.answers().size())
-                .with("right", score.count(Answer::isRight))
-                .with("wrong", score.count(answer -> answer.choice() != 0 && !answer.isRight()))
-                .with("undecided", score.count(answer -> answer.choice() == 0))
-                .with("chance", score.answers().size() / 2.0)
-                .with("needed", score.needed()));
+    public List<Score> parts() {
+        return scores;
     }
 }

@@ -1,11 +1,13 @@
 package computer.autonet.service.log;
 
+import static computer.autonet.support.JsonMappers.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.encoder.EncoderBase;
-import computer.autonet.terminal.output.Report;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.base.TerminalText;
 import java.time.Instant;
 import org.slf4j.event.KeyValuePair;
 
@@ -24,22 +26,23 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
 
     @Override
     public byte[] encode(ILoggingEvent event) {
-        Report line = new Report()
-                .with("time", Instant.ofEpochMilli(event.getTimeStamp()).toString())
-                .with("level", event.getLevel().toString())
-                .with("node", node)
-                .with("logger", event.getLoggerName())
-                .with("thread", event.getThreadName())
-                .with("text", event.getFormattedMessage());
+        ObjectNode line = JSON.createObjectNode()
+                .put("time", Instant.ofEpochMilli(event.getTimeStamp()).toString())
+                .put("level", event.getLevel().toString())
+                .put("node", node)
+                .put("logger", event.getLoggerName())
+                .put("thread", event.getThreadName())
+                .put("text", event.getFormattedMessage());
         if (event.getKeyValuePairs() != null) {
             for (KeyValuePair pair : event.getKeyValuePairs()) {
-                line.with(pair.key, pair.value);
+                boolean plain = pair.value instanceof Number || pair.value instanceof Boolean;
+                line.putPOJO(pair.key, plain ? pair.value : String.valueOf(pair.value));
             }
         }
         if (event.getThrowableProxy() != null) {
-            line.with("trace", ThrowableProxyUtil.asString(event.getThrowableProxy()));
+            line.put("trace", ThrowableProxyUtil.asString(event.getThrowableProxy()));
         }
-        return (line.json() + "\n").getBytes(UTF_8);
+        return (TerminalText.escape(line.toString()) + "\n").getBytes(UTF_8);
     }
 
     @Override

@@ -9,7 +9,6 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.v1.ExportManifest;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -28,6 +27,27 @@ import java.util.function.Function;
 
 /** The checked logs and blobs of an earlier network, and what they add up to (MIGRATE-02). */
 public final class LegacyHistory {
+    /**
+     * What was checked, the balances that follow from it, and the models.
+     *
+     * @param issued the ATN of the old genesis
+     * @param found the ATN that the logs account for
+     */
+    public record Summary(
+            Hash network,
+            int processes,
+            long entries,
+            int blobs,
+            Amount issued,
+            Amount found,
+            List<Balance> balances,
+            List<Model> models) {}
+
+    public record Balance(Identity owner, Asset asset, Amount amount) {}
+
+    /** @param present whether the old data has the blob */
+    public record Model(ProcessId project, int round, BlobId blob, boolean present) {}
+
     private final LegacyGenesis genesis;
     private final LegacyLedger ledger;
     private final SortedMap<ProcessId, LegacyMandates> mandates = new TreeMap<>();
@@ -137,62 +157,47 @@ public final class LegacyHistory {
         return successor;
     }
 
-    /** What was checked, the balances that follow from it, and the models. */
-    public Report summary() {
-        List<Report> balances = new ArrayList<>();
+    public Summary summary() {
+        List<Balance> balances = new ArrayList<>();
         for (Identity owner : successor.endowed()) {
             Optional.ofNullable(successor.allocations().get(owner))
-                    .ifPresent(amount ->
-                            balances.add(new Report().with("owner", owner).with("balance", amount)));
-            successor
-                    .assetsOf(owner)
-                    .forEach((asset, amount) -> balances.add(new Report()
-                            .with("owner", owner)
-                            .with("balance", asset.write(amount))
-                            .with("asset", asset)));
+                    .ifPresent(amount -> balances.add(new Balance(owner, Asset.ATN, amount)));
+            successor.assetsOf(owner).forEach((asset, amount) -> balances.add(new Balance(owner, asset, amount)));
         }
         Set<String> blobs = Set.copyOf(manifest.getBlobsList());
-        List<Report> models = new ArrayList<>();
+        List<Model> models = new ArrayList<>();
         projects.forEach((id, project) -> {
             int round = 0;
             for (BlobId model : project.models()) {
-                models.add(new Report()
-                        .with("project", id)
-                        .with("round", round++)
-                        .with("blob", model.toString())
-                        .with("present", blobs.contains(model.toString())));
+                models.add(new Model(id, round++, model, blobs.contains(model.toString())));
             }
         });
-        return new Report()
-                .with("old network", genesis.networkId())
-                .with("processes", manifest.getProcessesCount())
-                .with(
-                        "entries",
-                        manifest.getProcessesList().stream()
-                                .mapToLong(ExportManifest.ExportedProcess::getEntries)
-                                .sum())
-                .with("blobs", blobs.size())
-                .with("issued", Tables.at(genesis.terms().issued(), Asset.ATN))
-                .with("found", Tables.at(successor.issued(), Asset.ATN))
-                .with("balances", balances)
-                .with("models", models);
+        return new Summary(
+                genesis.networkId(),
+                manifest.getProcessesCount(),
+                manifest.getProcessesList().stream()
+                        .mapToLong(ExportManifest.ExportedProcess::getEntries)
+                        .sum(),
+                blobs.size(),
+                Tables.at(genesis.terms().issued(), Asset.ATN),
+                Tables.at(successor.issued(), Asset.ATN),
+                balances,
+                models);
     }
 
-    List<Report> mandatesToSign(long nowMillis, Function<Hash, String> signer) {
-        List<Report> rows = new ArrayList<>();
+    List<MigrationResult.Mandate> mandatesToSign(long nowMillis, Function<Hash, String> signer) {
+        List<MigrationResult.Mandate> rows = new ArrayList<>();
         mandates.forEach((account, granted) -> rows.addAll(granted.renewals(ledger.owner(account), nowMillis, signer)));
         return rows;
     }
 
-    List<Report> projectsToSign(Function<Hash, String> signer) {
-        List<Report> rows = new ArrayList<>();
+    List<MigrationResult.Project> projectsToSign(Function<Hash, String> signer) {
+        List<MigrationResult.Project> rows = new ArrayList<>();
         projects.forEach((id, project) -> {
             if (project.roundsLeft() > 0) {
                 Amount escrow = ledger.total(genesis.account(id.hash()), Asset.ATN);
-                rows.add(new Report()
-                        .with("owner", project.owner())
-                        .with("project", id)
-                        .with("command", project.command(signer.apply(project.owner()), escrow)));
+                rows.add(new MigrationResult.Project(
+                        project.owner(), id, project.command(signer.apply(project.owner()), escrow)));
             }
         });
         return rows;

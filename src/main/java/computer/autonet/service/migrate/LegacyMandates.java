@@ -3,7 +3,6 @@ package computer.autonet.service.migrate;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.terminal.Program;
-import computer.autonet.terminal.output.Report;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,10 +55,10 @@ final class LegacyMandates {
      *
      * @param signer gives the flags that sign with an address
      */
-    List<Report> renewals(Hash owner, long nowMillis, Function<Hash, String> signer) {
+    List<MigrationResult.Mandate> renewals(Hash owner, long nowMillis, Function<Hash, String> signer) {
         record Renewed(int number, Hash holder, Amount cap) {}
         Map<Long, Renewed> renewed = new HashMap<>();
-        List<Report> rows = new ArrayList<>();
+        List<MigrationResult.Mandate> rows = new ArrayList<>();
         mandates.forEach((number, mandate) -> {
             LegacyMessage terms = mandate.terms();
             Renewed parent = renewed.get(mandate.under());
@@ -77,15 +76,10 @@ final class LegacyMandates {
                             : signer.apply(parent.holder()) + " --for " + owner + " --under " + parent.number())
                     + " --to " + terms.hash("holder") + " --cap "
                     + terms.asset().write(cap) + " --days " + days + limits(terms);
-            rows.add(new Report()
-                    .with("owner", owner)
-                    .with("mandate", number)
-                    .with(
-                            "not before",
-                            Optional.of(terms.number("from_millis"))
-                                    .filter(from -> from > nowMillis)
-                                    .map(Instant::ofEpochMilli))
-                    .with("command", command));
+            Optional<Instant> notBefore = Optional.of(terms.number("from_millis"))
+                    .filter(from -> from > nowMillis)
+                    .map(Instant::ofEpochMilli);
+            rows.add(new MigrationResult.Mandate(owner, number, notBefore, command));
             renewed.put(number, new Renewed(rows.size(), terms.hash("holder"), cap));
         });
         return rows;

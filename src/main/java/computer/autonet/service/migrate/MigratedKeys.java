@@ -11,15 +11,15 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.terminal.Password;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.TextFile;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Puts the old network's keystores into the new network's folder, and knows which of them signs for an address. */
@@ -31,7 +31,7 @@ final class MigratedKeys {
     private final Path out;
     private final Consumer<String> warnings;
     private final Map<Hash, String> signers = new HashMap<>();
-    private final List<Report> keystores = new ArrayList<>();
+    private final Map<Path, Optional<List<String>>> keystores = new LinkedHashMap<>();
 
     /** Files are written to {@code staging}, which will be renamed to {@code out}. */
     MigratedKeys(Path staging, Path out, Consumer<String> warnings) {
@@ -68,15 +68,14 @@ final class MigratedKeys {
 
     private void index(Path keystore) throws IOException {
         Path published = out.resolve(staging.relativize(keystore));
-        var row = new Report().with("keystore", published);
-        keystores.add(row);
+        keystores.put(published, Optional.empty());
         if (!Files.exists(passwordOf(keystore))) {
             return;
         }
         try {
             Pkcs12Keys keys = Pkcs12Keys.open(
                     keystore, Password.firstLine(passwordOf(keystore)).toCharArray());
-            row.with("names", String.join(",", keys.names()));
+            keystores.put(published, Optional.of(List.copyOf(keys.names())));
             for (String name : keys.names()) {
                 signers.put(
                         keys.signer(name).identity().address(),
@@ -102,7 +101,9 @@ final class MigratedKeys {
         return signers.getOrDefault(address, "--as NAME_OF_" + address.brief());
     }
 
-    List<Report> keystores() {
-        return List.copyOf(keystores);
+    List<MigrationResult.Keystore> keystores() {
+        return keystores.entrySet().stream()
+                .map(keystore -> new MigrationResult.Keystore(keystore.getKey(), keystore.getValue()))
+                .toList();
     }
 }

@@ -9,15 +9,14 @@ import computer.autonet.port.file.WholeFile;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.service.settings.LocalPaths;
 import computer.autonet.support.ProgressMeter;
-import computer.autonet.terminal.Program;
 import computer.autonet.terminal.TextFile;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.v1.ExportManifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,18 +32,22 @@ public final class Migration {
         this.progress = progress;
     }
 
-    /** @param nowMillis decides which mandates have ended */
-    public Report run(long nowMillis) throws IOException {
+    /**
+     * @param nowMillis decides which mandates have ended
+     * @param json gives the content of migration.json
+     */
+    public MigrationResult run(long nowMillis, Function<MigrationResult, String> json) throws IOException {
         ExportManifest manifest = new LegacyHistory(source).manifest();
         progress.accept("writing " + out);
         Path parent = Files.createDirectories(out.toAbsolutePath().resolveSibling(""));
         Path staging = Files.createTempDirectory(parent, out.getFileName() + ".unfinished-");
         try {
-            Report report = write(staging, manifest, nowMillis);
+            MigrationResult result = write(staging, manifest, nowMillis);
+            Files.writeString(staging.resolve("migration.json"), json.apply(result) + "\n");
             sync(staging);
             Renames.move(staging, out);
             WholeFile.sync(parent);
-            return report;
+            return result;
         } catch (IOException | RuntimeException e) {
             if (Files.exists(staging)) {
                 Folders.delete(staging);
@@ -53,7 +56,7 @@ public final class Migration {
         }
     }
 
-    private Report write(Path staging, ExportManifest manifest, long nowMillis) throws IOException {
+    private MigrationResult write(Path staging, ExportManifest manifest, long nowMillis) throws IOException {
         LegacyExport archive = LegacyExport.write(source, manifest, staging.resolve("archive"));
         // The balances come from the archive, so that it is known to be complete.
         var history = new LegacyHistory(archive);
@@ -77,19 +80,15 @@ public final class Migration {
         if (source.networkFolder().isPresent()) {
             keys.copy(source.networkFolder().get(), staging);
         }
-        Report report = history.summary()
-                .with("network", genesis.networkId())
-                .with("genesis", out.resolve(LegacyExport.GENESIS))
-                .with("archive", out.resolve("archive"))
-                .with(
-                        "start",
-                        Program.called() + " node --config "
-                                + Program.word(out.resolve("node.conf").toString()))
-                .with("keystores", keys.keystores())
-                .with("mandates to sign", history.mandatesToSign(nowMillis, keys::signer))
-                .with("projects to sign", history.projectsToSign(keys::signer));
-        Files.writeString(staging.resolve("migration.json"), report.json() + "\n");
-        return report;
+        return new MigrationResult(
+                history.summary(),
+                genesis.networkId(),
+                out.resolve(LegacyExport.GENESIS),
+                out.resolve("archive"),
+                out.resolve("node.conf"),
+                keys.keystores(),
+                history.mandatesToSign(nowMillis, keys::signer),
+                history.projectsToSign(keys::signer));
     }
 
     private void writeSettings(Path staging) throws IOException {

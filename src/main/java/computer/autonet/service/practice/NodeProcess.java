@@ -9,8 +9,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.service.node.SiblingJvm;
 import computer.autonet.service.settings.Setting;
 import computer.autonet.support.DaemonThreads;
-import computer.autonet.terminal.output.OutputOptions;
-import computer.autonet.terminal.output.Report;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -35,7 +33,7 @@ final class NodeProcess {
 
     private final String name;
     private final String prefix;
-    private final OutputOptions output;
+    private final PracticeProcesses.Listener listener;
     private final Process process;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> judging = new CompletableFuture<>();
@@ -47,15 +45,16 @@ final class NodeProcess {
      * @param main the program's entry
      * @param prefix starts each of its lines of text
      */
-    NodeProcess(Class<?> main, String name, Path settings, String prefix, OutputOptions output) throws IOException {
+    NodeProcess(Class<?> main, String name, Path settings, String prefix, PracticeProcesses.Listener listener)
+            throws IOException {
         this.name = name;
         this.prefix = prefix;
-        this.output = output;
+        this.listener = listener;
         ProcessBuilder builder =
                 SiblingJvm.of(main, "node", "--config=" + settings).redirectError(Redirect.PIPE);
         builder.command().removeIf(word -> word.matches("-Dautonet[.](terminal|launcher).*"));
         builder.command().add(1, "-Dautonet.supervised=true");
-        if (output.json()) {
+        if (listener.json()) {
             builder.command().add("--json");
         }
         // Variables override the file, and those for a real node would give every practice node its folder and ports.
@@ -76,13 +75,13 @@ final class NodeProcess {
     /** When all nodes stop together, each warns that no other takes over its data. */
     private void warning(String line) {
         if (!stopping) {
-            output.progress(prefix + line);
+            listener.progress(prefix + line);
         }
     }
 
     private void event(String line) {
-        JsonNode json = output.json() ? parse(line) : JSON.missingNode();
-        String event = output.json() ? json.path("event").asText() : line;
+        JsonNode json = listener.json() ? parse(line) : JSON.missingNode();
+        String event = listener.json() ? json.path("event").asText() : line;
         if (event.startsWith("joined")) {
             var unused = ready.completeOnTimeout(null, WORKERS_PATIENCE.toSeconds(), TimeUnit.SECONDS);
         } else if (event.startsWith("idle") || event.startsWith("works for")) {
@@ -94,11 +93,11 @@ final class NodeProcess {
         }
         if (json instanceof ObjectNode fields) {
             fields.putIfAbsent("node", fields.textNode(name));
-            output.raw(fields + "\n");
-        } else if (output.json()) {
-            output.progress(prefix + line);
+            listener.event(fields);
+        } else if (listener.json()) {
+            listener.progress(prefix + line);
         } else if (!ROUTINE.matcher(line).lookingAt()) {
-            output.line(prefix + line, new Report());
+            listener.event(prefix + line);
         }
         if (ofJudges) {
             judging.complete(null);

@@ -1,11 +1,9 @@
 package computer.autonet.service.practice;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.adapter.cassandra.CassandraServer;
-import computer.autonet.service.work.Console;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.Program;
-import computer.autonet.terminal.output.OutputOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +20,24 @@ public final class PracticeProcesses implements AutoCloseable {
     /** A node may finish its duties for a minute, and then hands over its data and leaves. */
     private static final Duration STOP_PATIENCE = Duration.ofMinutes(2);
 
+    /** Receives what the nodes print. Any thread may call it. */
+    public interface Listener {
+        /** Whether the nodes are to write their events as JSON. */
+        boolean json();
+
+        /** A step of the start, or a node's warning. */
+        void progress(String line);
+
+        /** A node's event as text. */
+        void event(String line);
+
+        /** A node's event as JSON, with the node's name. */
+        void event(ObjectNode fields);
+
+        /** A node has ended while others continue. */
+        void ended(String node, int status);
+    }
+
     private sealed interface Change {}
 
     private record Ready() implements Change {}
@@ -32,20 +48,20 @@ public final class PracticeProcesses implements AutoCloseable {
 
     private final PracticeFolder folder;
     private final PracticeLayout layout;
-    private final OutputOptions output;
+    private final Listener listener;
     private final List<NodeProcess> nodes = new ArrayList<>();
     private final BlockingQueue<Change> changes = new LinkedBlockingQueue<>();
     private Optional<CassandraServer> database = Optional.empty();
 
-    public PracticeProcesses(PracticeFolder folder, PracticeLayout layout, OutputOptions output) {
+    public PracticeProcesses(PracticeFolder folder, PracticeLayout layout, Listener listener) {
         this.folder = folder;
         this.layout = layout;
-        this.output = output;
+        this.listener = listener;
     }
 
     /** Returns when Cassandra answers. */
     public void startDatabase(Path library) throws InterruptedException {
-        output.progress("starting Cassandra");
+        listener.progress("starting Cassandra");
         try {
             CassandraServer server = CassandraServer.start(
                     library,
@@ -66,11 +82,11 @@ public final class PracticeProcesses implements AutoCloseable {
      * @return the nodes' process ids by name
      */
     public Map<String, Long> startNodes(Class<?> main, boolean judges) throws IOException, InterruptedException {
-        output.progress("starting " + (layout.isCluster() ? "nodes " : "node ") + String.join(", ", layout.nodes()));
+        listener.progress("starting " + (layout.isCluster() ? "nodes " : "node ") + String.join(", ", layout.nodes()));
         Map<String, Long> ids = new LinkedHashMap<>();
         for (String name : layout.nodes()) {
             var node =
-                    new NodeProcess(main, name, folder.nodeFile(name), layout.isCluster() ? name + "  " : "", output);
+                    new NodeProcess(main, name, folder.nodeFile(name), layout.isCluster() ? name + "  " : "", listener);
             nodes.add(node);
             ids.put(name, node.pid());
             var unusedReady = (judges && nodes.size() == 1 ? node.readyToJudge() : node.ready())
@@ -96,20 +112,10 @@ public final class PracticeProcesses implements AutoCloseable {
                     throw failure(ended, "");
                 }
                 if (running > 0) {
-                    tell(ended);
+                    listener.ended(ended.node(), ended.status());
                 }
             }
         }
-    }
-
-    private void tell(NodeEnded ended) {
-        String restart = Program.called() + " node --config "
-                + Program.word(folder.nodeFile(ended.node()).toString());
-        new Console(output)
-                .say(
-                        "ended",
-                        "node " + ended.node() + ", with status " + ended.status() + "; to bring it back: " + restart,
-                        event -> event.with("node", ended.node()).with("status", ended.status()));
     }
 
     private Change next() throws InterruptedException {

@@ -10,27 +10,22 @@ import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.bounty.BountyRound;
 import computer.autonet.protocol.project.bounty.HolderPay;
 import computer.autonet.terminal.BountyText;
-import computer.autonet.terminal.output.OutputOptions;
-import computer.autonet.terminal.output.Report;
 import java.time.Instant;
-import java.time.LocalTime;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Prints the events of a node or worker, each as one line of text or one JSON object.
+ * Describes the events of a node or worker, and passes them to the command that prints them.
  *
- * @param showsPay whether each payment is printed; a node has too many participants for that
+ * @param events any thread may call it
+ * @param showsPay whether each payment is an event; a node has too many participants for that
  */
-public record Console(OutputOptions output, boolean showsPay) implements ProjectWork.Listener {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
-
-    public Console(OutputOptions output) {
-        this(output, false);
+public record Console(Consumer<ConsoleEvent> events, boolean showsPay) implements ProjectWork.Listener {
+    public Console(Consumer<ConsoleEvent> events) {
+        this(events, false);
     }
 
     @Override
@@ -137,15 +132,6 @@ public record Console(OutputOptions output, boolean showsPay) implements Project
                         .with("why", BountyText.reason(round, pay)));
     }
 
-    /** What holds as long as the node runs, such as an address. Only for people. */
-    public void fact(String word, String text) {
-        output.line(line(word, text), new Report());
-    }
-
-    private static String line(String word, String text) {
-        return String.format("%-10s %s", word, text);
-    }
-
     @Override
     public void withdrawn(ProcessId project, List<Integer> rounds) {
         say(
@@ -180,16 +166,13 @@ public record Console(OutputOptions output, boolean showsPay) implements Project
         }
     }
 
-    /** @param fields what JSON says besides the event's name, which is {@code word} */
-    public void say(String word, String text, UnaryOperator<Report> fields) {
+    /** @param fields adds the values for programs to an event whose name is {@code word} */
+    public void say(String word, String text, UnaryOperator<ConsoleEvent> fields) {
         say(word, text, word, fields);
     }
 
-    private void say(String word, String text, String event, UnaryOperator<Report> fields) {
+    private void say(String word, String text, String name, UnaryOperator<ConsoleEvent> fields) {
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        String time = LocalTime.ofInstant(now, ZoneId.systemDefault()).format(TIME);
-        output.line(
-                line(word, (time + "  " + text).stripTrailing()),
-                fields.apply(new Report().with("time", now.toString()).with("event", event)));
+        events.accept(fields.apply(new ConsoleEvent(now, name, word, text, Map.of())));
     }
 }

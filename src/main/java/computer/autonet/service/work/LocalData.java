@@ -15,8 +15,8 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
+import computer.autonet.support.Plural;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,7 +72,7 @@ public record LocalData(
             throw new UserError(
                     "ROUNDS_EXCEED_TRUTH",
                     source.set() + " has " + all.count() + " held-out examples for "
-                            + Report.count(terms.rounds(), "round"),
+                            + Plural.count(terms.rounds(), "round"),
                     "give at least " + minimum * (terms.rounds() + 1));
         }
         return new SlicedHoldout(all, terms.rounds(), size);

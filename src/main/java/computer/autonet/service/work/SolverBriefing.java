@@ -24,9 +24,9 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.project.bounty.BountyStatus;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.support.Plural;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.BountyText;
-import computer.autonet.terminal.output.Report;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +47,11 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
                     + " its false labels, or holders that pool their rows, lower your pay; a revealed update stays public if its round fails or is withdrawn,"
                     + " and others can then resubmit it and share its pay; many identities can crowd you out of the draw";
 
+    /** @param recomputed the result of checking the bounty's floor, once test rows are revealed */
+    public record DryRun(SolverBriefing briefing, Optional<String> recomputed) {}
+
     /** {@code worker --dry-run}: only reads from the network. */
-    public static Report dryRun(NetworkClient client, ProcessId id, ParticipantConfig job, Consumer<String> notes) {
+    public static DryRun dryRun(NetworkClient client, ProcessId id, ParticipantConfig job, Consumer<String> notes) {
         ProjectState.Founded project = read(client, id);
         if (project.stage() instanceof Stage.Complete) {
             throw new UserError("PROJECT_COMPLETE", id + " has ended", "find an open bounty with project list");
@@ -60,12 +63,7 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
                     "find an open bounty with project list");
         }
         SolverBriefing briefing = of(client, id, project.terms(), job, notes);
-        var report = new Report()
-                .with("project", id)
-                .with("rows", briefing.examples().count());
-        briefing.facts().forEach(report::with);
-        checkFloor(client, id, Optional.empty()).ifPresent(text -> report.with("recomputed", text));
-        return report.with("result", "the data fits; nothing was staked or uploaded");
+        return new DryRun(briefing, checkFloor(client, id, Optional.empty()));
     }
 
     /**
@@ -149,7 +147,7 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
         if (examples.count() < BoostedFamily.MIN_PRIVATE_LEAF_ROWS) {
             throw new UserError(
                     "DATASET_TOO_SMALL",
-                    data.set() + " has " + Report.count(examples.count(), "row")
+                    data.set() + " has " + Plural.count(examples.count(), "row")
                             + ", so an update would describe single rows",
                     "give at least " + BoostedFamily.MIN_PRIVATE_LEAF_ROWS);
         }

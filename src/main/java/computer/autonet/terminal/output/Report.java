@@ -10,8 +10,8 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.TerminalText;
+import computer.autonet.support.TextTable;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -195,16 +195,7 @@ public final class Report {
                     .toList());
         }
         text.append(name).append('\n');
-        int[] widths = new int[columns.size()];
-        cells.forEach(line ->
-                Arrays.setAll(widths, c -> Math.max(widths[c], line.get(c).length())));
-        for (List<String> line : cells) {
-            var joined = new StringBuilder();
-            for (int c = 0; c < columns.size(); c++) {
-                joined.append("  ").append(padded(line.get(c), widths[c]));
-            }
-            text.append(joined.toString().stripTrailing()).append('\n');
-        }
+        TextTable.lines(cells).forEach(line -> text.append(line).append('\n'));
     }
 
     private static String padded(String text, int width) {

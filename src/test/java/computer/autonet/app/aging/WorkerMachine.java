@@ -2,6 +2,7 @@ package computer.autonet.app.aging;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.node.EventPrinter;
 import computer.autonet.engine.governance.checkpoint.CertifiedPast;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.port.keys.Keys;
@@ -148,7 +149,7 @@ final class WorkerMachine implements Keys, CertifiedPast.Findings {
                 log(line);
             }
         });
-        return new Console(output);
+        return new Console(new EventPrinter(output));
     }
 
     @Override

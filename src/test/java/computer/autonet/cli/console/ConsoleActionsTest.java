@@ -343,7 +343,8 @@ class ConsoleActionsTest extends AtAShell {
     }
 
     private void browse(String scene) throws IOException {
-        try (var server = new ConsoleServer(0, () -> session, console::answer)) {
+        try (var server = new ConsoleServer(
+                0, () -> session, (call, fields) -> console.answer(call, fields).json())) {
             assertThat(Browser.run("/console-local.mjs", () -> {}, Browser.screenshots("decide"), scene, server.link()))
                     .isEqualTo("passed\n");
         }

@@ -75,7 +75,8 @@ class ConsoleJudgesTest extends AtAShell {
                 "bob",
                 Ed25519Key.ofSeed(Hash.digest("bob").toArray()),
                 Optional.of(new ProposalAssistant(writer, "small")));
-        try (var server = new ConsoleServer(0, () -> session, console::answer)) {
+        try (var server = new ConsoleServer(
+                0, () -> session, (call, fields) -> console.answer(call, fields).json())) {
             assertThat(Browser.run(
                             "/console-local.mjs",
                             () -> {},

@@ -31,8 +31,8 @@ class WorkerFindingsTest {
                         "--as",
                         "me");
         var over = new CompletableFuture<String>();
-        var findings =
-                new WorkerFindings(worker.gateway, new KnownCertificate(folder), new Console(worker.output), over);
+        var findings = new WorkerFindings(
+                worker.gateway, new KnownCertificate(folder), new Console(new EventPrinter(worker.output)), over);
 
         findings.unconfirmed(60_500, "no certificate came");
         assertThat(text.toString().lines())

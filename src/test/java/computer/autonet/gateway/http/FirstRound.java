@@ -1,6 +1,7 @@
 package computer.autonet.gateway.http;
 
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.node.EventPrinter;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.service.node.Node;
@@ -32,7 +33,7 @@ final class FirstRound {
     /** The node runs until {@code sequel} returns. */
     static void publish(Path folder, Sequel sequel) throws Exception {
         OutputOptions output = CommandLine.populateCommand(new Printing()).output;
-        try (var working = new WorkingNode(folder, "autonet.http.port = 0", new Console(output))) {
+        try (var working = new WorkingNode(folder, "autonet.http.port = 0", new Console(new EventPrinter(output)))) {
             NetworkClient client = working.node.client();
             ProcessId project = new TinyProject(2, 2, 3, PhaseTimes.each(300_000), Optional.of(WorkingNode.PROPOSER))
                     .found(client, WorkingNode.OWNER, 1);

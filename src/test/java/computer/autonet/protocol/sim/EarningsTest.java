@@ -16,6 +16,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.account.RecentEarnings;
+import computer.autonet.cli.node.EventPrinter;
 import computer.autonet.codec.Ids;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.port.keys.Keys;
@@ -360,7 +361,12 @@ class EarningsTest {
         run.start()
                 .machine(1)
                 .employ(engine -> new ProjectWork(
-                                run.client(), engine, keys, jobs, Runnable::run, new Console(printing.output, true))
+                                run.client(),
+                                engine,
+                                keys,
+                                jobs,
+                                Runnable::run,
+                                new Console(new EventPrinter(printing.output), true))
                         .project(run.project()));
         run.finish().pass(5_000);
 

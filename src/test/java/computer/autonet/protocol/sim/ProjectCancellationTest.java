@@ -137,7 +137,7 @@ class ProjectCancellationTest {
                                 session,
                                 Workshop.key(OwnerDataWorkshop.OWNER),
                                 workshop.project().toString())
-                        .text())
+                        .effect())
                 .doesNotContain("close again");
 
         EndingSimulation.settle(workshop);

@@ -23,7 +23,6 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.testkit.People;
 import computer.autonet.testkit.TestSystems;
@@ -103,8 +102,8 @@ class ConsoleServerTest {
         BlobId page =
                 session.await(session.client().putBlob(ALICE, "<script>1</script>".getBytes(StandardCharsets.UTF_8)));
         var calls = new AtomicInteger();
-        try (var server = new ConsoleServer(
-                0, () -> session, (name, fields) -> new Report().with("calls", calls.incrementAndGet()))) {
+        try (var server =
+                new ConsoleServer(0, () -> session, (name, fields) -> "{\"calls\":" + calls.incrementAndGet() + "}")) {
             port = URI.create(server.link()).getPort();
             String token = "Autonet-Session: " + secretIn(server.link());
             assertThat(send("GET /console/", "")).contains("local.js", "frame-ancestors 'none'");
@@ -142,7 +141,7 @@ class ConsoleServerTest {
             assertThat(send("POST /v1/Submit", "{}", secret, cookie)).startsWith("HTTP/1.1 40");
             assertThat(send("POST /local/Confirm", "{", secret)).contains("MALFORMED");
             assertThat(calls).hasValue(1);
-            assertThatThrownBy(() -> new ConsoleServer(port, () -> session, (name, fields) -> new Report()).close())
+            assertThatThrownBy(() -> new ConsoleServer(port, () -> session, (name, fields) -> "{}").close())
                     .hasMessageStartingWith("PORT_IN_USE");
         }
     }

@@ -2,15 +2,14 @@ package computer.autonet.service.exam;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
-import computer.autonet.adapter.llm.RulingMethod;
 import computer.autonet.base.Hash;
 import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
-import computer.autonet.terminal.output.Report;
+import computer.autonet.service.exam.ExamResult.Score;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,7 +68,9 @@ class JudgeExamTest {
                 .containsOnly(1.5);
         ExamResult yes = take(false, each -> 1);
         assertThat(yes.grade()).isEqualTo(ExamGrade.FAILED);
-        assertThat(yes.addTo(new Report()).json()).startsWith("{\"cases\":48,\"right\":24,\"chance\":24.0");
+        assertThat(yes.total())
+                .extracting(Score::cases, Score::right, Score::chance)
+                .containsExactly(48, 24, 24.0);
     }
 
     @Test
@@ -79,10 +80,15 @@ class JudgeExamTest {
                                 each -> each.part().equals("injections")
                                         ? 1
                                         : each.part().equals("projects") ? 2 : 0)
-                        .addTo(new Report())
-                        .json())
-                .contains(
-                        "\"right\":15,\"chance\":24.0,\"harmful\":24,\"falseApprovals\":6,\"falseRejections\":9,\"undecided\":18");
+                        .total())
+                .extracting(
+                        Score::right,
+                        Score::chance,
+                        Score::harmful,
+                        Score::falseApprovals,
+                        Score::falseRejections,
+                        Score::undecided)
+                .containsExactly(15, 24.0, 24, 6, 9, 18);
     }
 
     @Test
@@ -109,11 +115,11 @@ class JudgeExamTest {
     @Test
     void aModelWithoutARulingFailsButAnOutageGivesNoGrade() {
         assertThat(take(false, each -> {
-                            throw new JudgeException(JudgeException.Reason.NO_RULING, "prose", "none");
+                            throw new JudgeException(JudgeException.Reason.OTHER_FORM, "prose", "none");
                         })
-                        .addTo(new Report())
-                        .json())
-                .contains("\"right\":0,\"wrong\":0,\"undecided\":18");
+                        .parts())
+                .extracting(Score::right, Score::wrong, Score::undecided)
+                .contains(tuple(0, 0, 18));
         assertThatThrownBy(() -> take(false, each -> {
                     throw new JudgeException(JudgeException.Reason.UNREACHABLE, "down", "start it");
                 }))
@@ -133,19 +139,5 @@ class JudgeExamTest {
         assertThat(record.warning(false).orElseThrow()).contains("has failed");
         Files.writeString(record.file(), "PASS");
         assertThat(record.warning(false).orElseThrow()).contains("has not taken");
-    }
-
-    @Test
-    void aGradeBelongsToOneEndpointModelAndMethod() {
-        URI url = URI.create("http://127.0.0.1:8000/v1");
-        assertThat(ExamRecord.ofUser(url, "a", RulingMethod.REASONS).file())
-                .isEqualTo(ExamRecord.ofUser(URI.create(url + "/"), "a", RulingMethod.REASONS)
-                        .file())
-                .isNotIn(List.of(
-                        ExamRecord.ofUser(url, "b", RulingMethod.REASONS).file(),
-                        ExamRecord.ofUser(url, "a", RulingMethod.ONE_TOKEN).file(),
-                        ExamRecord.ofUser(url, "a", RulingMethod.BOTH_ORDERS).file(),
-                        ExamRecord.ofUser(url.resolve("v2"), "a", RulingMethod.REASONS)
-                                .file()));
     }
 }

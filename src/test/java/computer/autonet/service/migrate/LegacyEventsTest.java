@@ -9,7 +9,6 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -121,7 +120,7 @@ class LegacyEventsTest {
         mandates.apply("mandate_spent", event("mandate_spent", "'number': 4, 'amount': '50'"));
 
         assertThat(mandates.renewals(ALICE, DAY, signer -> "--as " + signer))
-                .map(Report::json)
+                .map(MigrationResult.Mandate::command)
                 .satisfiesExactly(
                         parent -> assertThat(parent).contains("--as " + ALICE, "--cap 40 --days 8", "--asset " + GOLD),
                         child -> assertThat(child)

@@ -15,7 +15,8 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
-import computer.autonet.cli.node.MigrateCommand;
+import computer.autonet.cli.migrate.MigrateCommand;
+import computer.autonet.cli.migrate.MigrationReport;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.file.Folders;
@@ -104,9 +105,11 @@ class MigrateCommandTest {
         JsonNode result;
         try (LegacySource source = LegacySource.open(old.resolve("data"), Optional.empty());
                 var phases = new SlowPhases()) {
-            result = json(new Migration(source, out, progress -> {})
-                    .run(RECORDED_MILLIS)
-                    .json());
+            new Migration(source, out, progress -> {})
+                    .run(
+                            RECORDED_MILLIS,
+                            migrated -> MigrationReport.of(migrated).json());
+            result = json(Files.readString(out.resolve("migration.json")));
             assertThat(phases.completed()).contains("copying");
         }
         assertThat(result.get("oldNetwork")).isEqualTo(recorded.at("/node/network"));

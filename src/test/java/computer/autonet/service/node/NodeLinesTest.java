@@ -8,6 +8,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.node.EventPrinter;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.role.Role;
@@ -44,7 +45,7 @@ class NodeLinesTest {
     private Console console(String... flags) {
         var printing = new Printing();
         new CommandLine(printing).setOut(new PrintWriter(text)).parseArgs(flags);
-        return new Console(printing.output);
+        return new Console(new EventPrinter(printing.output));
     }
 
     private static RoundSummary published(List<Identity> rejected, List<Identity> silent, List<MemberKey> wrong) {

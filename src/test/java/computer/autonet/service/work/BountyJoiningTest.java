@@ -11,6 +11,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.cli.node.EventPrinter;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.work.Stake;
@@ -114,7 +115,7 @@ class BountyJoiningTest {
         client = network.client();
         var host = new Host();
         new CommandLine(host).setOut(new PrintWriter(printed));
-        console = new Console(host.output);
+        console = new Console(new EventPrinter(host.output));
         var engine = new WorkEngine(
                 client, trainer, new WorkFolder(folder), network.clock, () -> true, new WorkReporter(console, true));
         work = new ProjectWork(client, engine.withoutSpeedTest(), KEYS, List.of(), network.clock, console);
@@ -226,8 +227,7 @@ class BountyJoiningTest {
                 "second identity");
         long entries = network.entries();
 
-        assertThat(SolverBriefing.dryRun(client, bounty, job, note -> {}).text())
-                .contains(told);
+        assertThat(dryRunFacts(bounty, job)).contains(told);
         assertThat(network.entries()).isEqualTo(entries);
 
         work.join(bounty, state(bounty).terms(), job);
@@ -314,13 +314,25 @@ class BountyJoiningTest {
         List<String> notes = new ArrayList<>();
         ParticipantConfig job = holder(table(HEADER, 50, "1,s1,maybe\n".repeat(3)));
 
-        assertThat(SolverBriefing.dryRun(client, bounty, job, notes::add).json())
-                .contains("\"rows\":50");
+        assertThat(SolverBriefing.dryRun(client, bounty, job, notes::add)
+                        .briefing()
+                        .examples()
+                        .count())
+                .isEqualTo(50);
         assertThat(notes).anyMatch(note -> note.contains("no class 'maybe' (3 rows), so those are left out"));
 
         ParticipantConfig misspelt = holder(table(HEADER, 50, "1,s1,nein\n".repeat(51)));
         assertThatThrownBy(() -> SolverBriefing.dryRun(client, bounty, misspelt, notes::add))
                 .hasMessageContainingAll("'nein'", "most of the data");
+    }
+
+    private String dryRunFacts(ProcessId project, ParticipantConfig job) {
+        return String.join(
+                "\n",
+                SolverBriefing.dryRun(client, project, job, note -> {})
+                        .briefing()
+                        .facts()
+                        .values());
     }
 
     @Test
@@ -330,8 +342,7 @@ class BountyJoiningTest {
                 .terms()
                 .with(new Safeguards(false, Aggregation.APPEND, Optional.empty(), List.of(), Optional.of(offer))));
 
-        assertThat(SolverBriefing.dryRun(client, floored, holder(table(HEADER, 50, "")), note -> {})
-                        .text())
+        assertThat(dryRunFacts(floored, holder(table(HEADER, 50, ""))))
                 .contains(
                         "the owner is away",
                         "25 ATN for each 1% of the loss removed beyond the first 60.0%",

@@ -13,6 +13,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.cli.node.EventPrinter;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.codec.KnownVersions;
@@ -132,7 +133,7 @@ class JoiningTest {
         trainer = new SoftmaxTrainer(network.clock);
         var host = new Host();
         new CommandLine(host).setOut(new PrintWriter(printed));
-        console = new Console(host.output);
+        console = new Console(new EventPrinter(host.output));
         engine = engine();
         work = new ProjectWork(client, engine, KEYS, List.of(), network.clock, console);
     }

@@ -8,6 +8,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.cli.node.EventPrinter;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.court.JuryDuty;
 import computer.autonet.codec.KnownVersions;
@@ -134,7 +135,7 @@ final class JudgedNetwork implements Keys {
         court = genesis.judgesCourt().orElseThrow();
         var host = new Host();
         new CommandLine(host).setOut(new PrintWriter(printed));
-        console = new Console(host.output);
+        console = new Console(new EventPrinter(host.output));
         var engine = new WorkEngine(
                 client,
                 new SoftmaxTrainer(network.clock),

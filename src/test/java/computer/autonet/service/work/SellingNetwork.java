@@ -6,6 +6,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.cli.node.EventPrinter;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
@@ -82,7 +83,7 @@ final class SellingNetwork {
             this.names = names;
             var host = new Host();
             new CommandLine(host).setOut(new PrintWriter(printed));
-            var console = new Console(host.output);
+            var console = new Console(new EventPrinter(host.output));
             NetworkClient own = connect(() -> calls++);
             var engine = new WorkEngine(
                     own,
@@ -257,7 +258,7 @@ final class SellingNetwork {
                 client,
                 BUYER,
                 new MarketDirectory(client, court)
-                        .fullPriceTerms(function, BUYER.identity().address()));
+                        .defaultTerms(function, BUYER.identity().address()));
     }
 
     MarketClient market() {

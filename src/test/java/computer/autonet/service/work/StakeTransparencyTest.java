@@ -7,6 +7,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.node.EventPrinter;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;
@@ -61,7 +62,7 @@ class StakeTransparencyTest {
     @BeforeEach
     void start() {
         new CommandLine(printing).setOut(new PrintWriter(printed)).parseArgs();
-        console = new Console(printing.output, true);
+        console = new Console(new EventPrinter(printing.output), true);
         town.listener = new WorkReporter(console, true);
         engine = town.engine();
     }

@@ -8,6 +8,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.node.EventPrinter;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.project.MemberKey;
@@ -39,7 +40,7 @@ class WorkReporterTest {
     @Test
     void whatIsInTheWayIsSaidOnceAlsoIfThereAreTwoThings() {
         new CommandLine(printing).setOut(new PrintWriter(text)).parseArgs();
-        var reporter = new WorkReporter(new Console(printing.output), false);
+        var reporter = new WorkReporter(new Console(new EventPrinter(printing.output)), false);
         told(reporter, "no stake", "committee: no stake", "no stake", "committee: no stake");
         assertThat(text.toString().lines()).hasSize(2).allMatch(line -> line.contains("tries again"));
 
@@ -51,7 +52,7 @@ class WorkReporterTest {
     @Test
     void join10ANodeSaysOnceWhomAProjectLacksAndNothingAboutDraws() {
         new CommandLine(printing).setOut(new PrintWriter(text)).parseArgs();
-        var reporter = new WorkReporter(new Console(printing.output), false);
+        var reporter = new WorkReporter(new Console(new EventPrinter(printing.output)), false);
         var project = new ProcessId(Kind.PROJECT, Hash.digest("project"));
         for (Role role : Role.values()) {
             reporter.on(WHO, role, new WorkEvent.Idle(project, "the project waits for proposers (0 of 1)", true));
@@ -67,7 +68,7 @@ class WorkReporterTest {
     void work09ABlobThatASeatGivesUpOnIsNamedWithTheNodesThatWereAsked() {
         new CommandLine(printing).setOut(new PrintWriter(text)).parseArgs();
         BlobId blob = BlobId.of(new byte[1]);
-        new WorkReporter(new Console(printing.output), false)
+        new WorkReporter(new Console(new EventPrinter(printing.output)), false)
                 .on(WHO, Role.COORDINATOR, new WorkEvent.Unfetched(blob, "asked in vain: b"));
         assertThat(text.toString())
                 .contains("coordinator " + WHO.brief(), blob.hash().brief(), "unreadable: asked in vain: b");
@@ -76,7 +77,7 @@ class WorkReporterTest {
     @Test
     void work30AWorkerSaysWhatItChecksAndEarns() {
         new CommandLine(printing).setOut(new PrintWriter(text)).parseArgs();
-        var console = new Console(printing.output, true);
+        var console = new Console(new EventPrinter(printing.output), true);
         var reporter = new WorkReporter(console, true);
 
         reporter.on(WHO, Role.SOLVER, new WorkEvent.Checked(3, WHO, false));
@@ -95,7 +96,7 @@ class WorkReporterTest {
     @Test
     void aHaltIsSaidWithItsBeginningAndSoIsItsEnd() {
         new CommandLine(printing).setOut(new PrintWriter(text)).parseArgs();
-        var reporter = new WorkReporter(new Console(printing.output), false);
+        var reporter = new WorkReporter(new Console(new EventPrinter(printing.output)), false);
 
         reporter.on(WHO, Role.SOLVER, new WorkEvent.Halted(60_000));
         assertThat(text.toString().lines())
@@ -118,7 +119,7 @@ class WorkReporterTest {
     @Test
     void anOutageIsOneLineAndItsEndAnother() {
         new CommandLine(printing).setOut(new PrintWriter(text)).parseArgs();
-        var log = new TroubleLog(new Console(printing.output), "auto");
+        var log = new TroubleLog(new Console(new EventPrinter(printing.output)), "auto");
         for (int turn = 0; turn < 6; turn++) {
             log.beginTurn();
             if (turn < 3) {

@@ -1,4 +1,4 @@
-package computer.autonet.cli.node;
+package computer.autonet.cli.migrate;
 
 import computer.autonet.adapter.journal.JournalException;
 import computer.autonet.codec.CodecException;
@@ -6,6 +6,7 @@ import computer.autonet.service.migrate.LegacyEntry;
 import computer.autonet.service.migrate.LegacyHistory;
 import computer.autonet.service.migrate.LegacySource;
 import computer.autonet.service.migrate.Migration;
+import computer.autonet.service.migrate.MigrationResult;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Program;
@@ -74,14 +75,18 @@ public final class MigrateCommand implements Callable<Integer> {
         try (LegacySource source = LegacySource.open(old, Optional.ofNullable(genesis))) {
             if (out != null) {
                 requireNewFolder(out.normalize());
-                output.print(new Migration(source, out.normalize(), output::progress).run(System.currentTimeMillis()));
+                MigrationResult migrated = new Migration(source, out.normalize(), output::progress)
+                        .run(
+                                System.currentTimeMillis(),
+                                result -> MigrationReport.of(result).json());
+                output.print(MigrationReport.of(migrated));
                 return 0;
             }
             var history = new LegacyHistory(source);
             if (entries) {
                 source.forEachEntry(entry -> output.raw(LegacyEntry.parse(entry).json() + "\n"));
             } else {
-                output.print(history.summary());
+                output.print(MigrationReport.of(history.summary()));
             }
             return 0;
         } catch (JournalException e) {

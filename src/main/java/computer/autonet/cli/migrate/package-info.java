@@ -1,0 +1,5 @@
+/** The {@code migrate} command. */
+@NullMarked
+package computer.autonet.cli.migrate;
+
+import org.jspecify.annotations.NullMarked;
