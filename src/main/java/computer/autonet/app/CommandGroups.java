@@ -3,17 +3,34 @@ package computer.autonet.app;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** Lists the top-level commands in {@code --help}, grouped by the job of the person who needs them. */
+/** Lists the top-level commands: the main ones in {@code --help}, and all in {@code help all}, grouped by the job of the person who needs them. */
 final class CommandGroups {
     private record Group(String heading, List<String> commands) {
         Group(String heading, String... commands) {
             this(heading, List.of(commands));
         }
     }
+
+    /** As many as fit a terminal of 24 lines, below the introduction. */
+    private static final Group MAIN = new Group(
+            "Main commands",
+            "train",
+            "verify",
+            "predict",
+            "serve",
+            "infer",
+            "worker",
+            "network",
+            "node",
+            "account",
+            "project",
+            "console",
+            "demo");
 
     private static final List<Group> GROUPS = List.of(
             new Group("Train and use models", "train", "verify", "predict", "serve", "mcp", "data", "demo"),
@@ -47,30 +64,36 @@ final class CommandGroups {
                     "spore",
                     "migrate"),
             new Group("Inspect and audit", "export", "verify-proof", "process", "overlay"),
-            new Group("Tools", "completion", "test", "soak", "bench"));
+            new Group("Tools", "help", "completion", "test", "soak", "bench"));
 
     private CommandGroups() {}
 
-    /** Replaces the flat command list in the help of {@code root}, and returns it. */
+    /** Shortens the help of {@code root} to the main commands, and returns it. */
     static CommandLine apply(CommandLine root) {
         root.getCommandSpec().usageMessage().commandListHeading("");
-        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
+        root.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_OPTION_LIST);
+        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> render(help, MAIN));
         return root;
     }
 
-    private static String render(Help help) {
-        var text = new StringBuilder();
-        for (Group group : GROUPS) {
-            Map<String, Help> members = new LinkedHashMap<>();
-            for (String name : group.commands()) {
-                help.subcommands().forEach((label, command) -> {
-                    if (command.commandSpec().name().equals(name)) {
-                        members.put(label, command);
-                    }
-                });
-            }
-            text.append(String.format("%n%s:%n", group.heading())).append(help.commandList(members));
+    /** Every command of {@code root}, under the heading of its group. */
+    static String all(CommandLine root) {
+        Help help = root.getHelpFactory().create(root.getCommandSpec(), root.getColorScheme());
+        return GROUPS.stream()
+                .map(group -> render(help, group))
+                .collect(Collectors.joining())
+                .stripLeading();
+    }
+
+    private static String render(Help help, Group group) {
+        Map<String, Help> members = new LinkedHashMap<>();
+        for (String name : group.commands()) {
+            help.subcommands().forEach((label, command) -> {
+                if (command.commandSpec().name().equals(name)) {
+                    members.put(label, command);
+                }
+            });
         }
-        return text.toString();
+        return String.format("%n%s:%n", group.heading()) + help.commandList(members);
     }
 }

@@ -9,12 +9,13 @@ import computer.autonet.cli.bridge.BridgeCommands;
 import computer.autonet.cli.cloud.CloudCommands;
 import computer.autonet.cli.console.ConsoleCommand;
 import computer.autonet.cli.identity.IdCommands;
+import computer.autonet.cli.infer.InferCommand;
 import computer.autonet.cli.market.MarketCommands;
-import computer.autonet.cli.market.MarketInferOptions;
 import computer.autonet.cli.market.ModelPublishCommand;
 import computer.autonet.cli.market.ProgramMapCommand;
 import computer.autonet.cli.market.ProgramResolveCommand;
 import computer.autonet.cli.mcp.McpCommand;
+import computer.autonet.cli.migrate.MigrateCommand;
 import computer.autonet.cli.node.CassandraCommand;
 import computer.autonet.cli.node.ChainCommand;
 import computer.autonet.cli.node.ChallengeCommand;
@@ -24,7 +25,6 @@ import computer.autonet.cli.node.GrowCommand;
 import computer.autonet.cli.node.JudgeCommand;
 import computer.autonet.cli.node.JudgeExamCommand;
 import computer.autonet.cli.node.JudgeModelCommand;
-import computer.autonet.cli.node.MigrateCommand;
 import computer.autonet.cli.node.NetworkCommand;
 import computer.autonet.cli.node.NodeCommand;
 import computer.autonet.cli.node.OperatorCommand;
@@ -38,7 +38,6 @@ import computer.autonet.cli.node.WatchdogCommand;
 import computer.autonet.cli.node.WorkerCommand;
 import computer.autonet.cli.pipe.PipeServer;
 import computer.autonet.cli.pipe.StandardContext;
-import computer.autonet.cli.project.InferCommand;
 import computer.autonet.cli.serve.ServeCommand;
 import computer.autonet.cli.train.DataCommand;
 import computer.autonet.cli.train.ModelVerifyFlags;
@@ -74,7 +73,8 @@ import picocli.CommandLine.Spec;
             "            autonet verify model --data examples/penguins.csv",
             "            autonet predict model examples/penguins.csv",
             "For a practice network on this machine: autonet network start"
-        })
+        },
+        footer = "All commands: autonet help all    One command: autonet COMMAND --help    Release: autonet --version")
 public final class Main implements Runnable {
     private static final Set<String> VERSION = Set.of("-V", "--version");
     private static final Set<String> HELP = Set.of("-h", "--help");
@@ -86,7 +86,7 @@ public final class Main implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    /** Without a command, prints the list of commands. */
+    /** Without a command, prints the main commands. */
     @Override
     public void run() {
         spec.commandLine().usage(spec.commandLine().getOut());
@@ -163,11 +163,11 @@ public final class Main implements Runnable {
     }
 
     /** All commands with their descriptions, and without their options and what stands below them. */
-    private static CommandLine overview() {
+    static CommandLine overview() {
         var line = new CommandLine(new Main());
         commands(StandardContext.create()).forEach((name, command) -> {
             Command declared = command.get().getClass().getAnnotation(Command.class);
-            CommandSpec listed = CommandSpec.create().aliases(declared.aliases());
+            CommandSpec listed = CommandSpec.create();
             listed.usageMessage().description(declared.description());
             line.addSubcommand(name, listed);
         });
@@ -201,6 +201,7 @@ public final class Main implements Runnable {
         commands.put("operator", OperatorCommand::new);
         commands.put("restore", RestoreCommand::new);
         commands.put("migrate", MigrateCommand::new);
+        commands.put("help", HelpCommand::new);
         commands.put("completion", CompletionCommand::new);
         commands.put("mcp", () -> new McpCommand(context));
         commands.put("console", () -> new ConsoleCommand(context));
@@ -209,7 +210,7 @@ public final class Main implements Runnable {
         commands.put("bridge", () -> new BridgeCommands(context));
         commands.put("market", () -> new MarketCommands(context));
         commands.putAll(ClientCommands.commands(context));
-        commands.put("infer", () -> new InferCommand(context, new MarketInferOptions(context)));
+        commands.put("infer", () -> new InferCommand(context));
         commands.put("verify", () -> new VerifyCommand(BridgeCommands::readChain).with(new ModelVerifyFlags()));
         return commands;
     }

@@ -22,7 +22,6 @@ import computer.autonet.cli.governance.LawCommands;
 import computer.autonet.cli.governance.ProblemCommands;
 import computer.autonet.cli.governance.ProposalCommands;
 import computer.autonet.cli.program.ProgramCommands;
-import computer.autonet.cli.project.InferCommand;
 import computer.autonet.cli.project.ModelCommands;
 import computer.autonet.cli.project.ProjectCommands;
 import computer.autonet.cli.project.TaskCommands;
@@ -76,7 +75,6 @@ public final class ClientCommands {
         commands.put("project", () -> new ProjectCommands(equipment));
         commands.put("task", () -> new TaskCommands(equipment));
         commands.put("model", () -> new ModelCommands(equipment));
-        commands.put("infer", () -> new InferCommand(equipment));
         commands.put("program", () -> new ProgramCommands(equipment));
         commands.put("blob", () -> new BlobCommands(equipment));
         commands.put("provider", () -> new ProviderCommands(equipment));

@@ -61,7 +61,9 @@ public final class HelpLayout {
                     "Common options",
                     help.optionListExcludingGroups(
                             common, help.createDefaultLayout(), null, help.parameterLabelRenderer()));
-            section(text, "More options", help.optionListExcludingGroups(topics.remove(OWN)));
+            List<OptionSpec> more = topics.remove(OWN);
+            text.append(help.createHeading("%nMore flags follow, by topic: %s.%n", String.join("; ", topics.keySet())));
+            section(text, "More options", help.optionListExcludingGroups(more));
         }
         topics.forEach((topic, options) -> section(text, topic, help.optionListExcludingGroups(options)));
         text.append(help.optionListGroupSections());
@@ -84,6 +86,9 @@ public final class HelpLayout {
     }
 
     private static String topic(OptionSpec option) {
+        if (option.userObject() instanceof String heading) {
+            return heading;
+        }
         Class<?> owner = null;
         if (option.userObject() instanceof Field field) {
             owner = field.getDeclaringClass();

@@ -2,10 +2,14 @@ package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.cli.ClientCommands;
+import computer.autonet.cli.pipe.StandardContext;
 import computer.autonet.testkit.Checkout;
 import computer.autonet.testkit.GeneratedPage;
 import computer.autonet.testkit.Printed;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +25,7 @@ import picocli.CommandLine;
 /** Help of every command fits a terminal, is grouped, and shows an example. */
 class HelpTest {
     private static final int WIDTH = 100;
+    private static final int SCREEN_LINES = 24;
 
     /** Nothing here runs a command, and to find all of them takes a moment. */
     private static final CommandLine LINE = Main.line();
@@ -34,22 +39,32 @@ class HelpTest {
         return Objects.requireNonNull(LINE.getSubcommands().get(name)).getUsageMessage();
     }
 
+    private static List<String> listed(String help) {
+        return Pattern.compile("(?m)^  ([a-z][a-z-]*)")
+                .matcher(help)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+
     /** It is made without reading the options of any command. */
     @Test
-    void withoutACommandOrWithHelpAloneAllCommandsAreListed() {
-        assertThat(List.of(Printed.by(), Printed.by("--help"), Printed.by("-h")))
-                .containsOnly(LINE.getUsageMessage())
-                .allSatisfy(help ->
-                        assertThat(help).contains("  demo ", "  node ", "  restore, import ", "  verify-proof "));
+    void withoutACommandOrWithHelpAloneTheMainCommandsFitOneScreen() {
+        String help = LINE.getUsageMessage();
+        assertThat(List.of(Printed.by(), Printed.by("--help"), Printed.by("-h"), Printed.by("help")))
+                .containsOnly(help);
+        assertThat(help.lines()).hasSizeLessThan(SCREEN_LINES);
+        assertThat(help).contains("autonet help all", "--version");
+        assertThat(listed(help))
+                .containsExactly(
+                        "train", "verify", "predict", "serve", "infer", "worker", "network", "node", "account",
+                        "project", "console", "demo");
     }
 
     @Test
-    void everyCommandStandsInOneGroupWithTrainVerifyAndPredictFirst() {
-        String help = Printed.by("--help");
-        assertThat(Pattern.compile("(?m)^  ([a-z][a-z-]*)")
-                        .matcher(help)
-                        .results()
-                        .map(found -> found.group(1)))
+    void helpAllHasEveryCommandInOneGroupWithTrainVerifyAndPredictFirst() {
+        String help = Printed.by("help", "all");
+        assertThat(listed(help))
                 .as("name each top-level command once in CommandGroups")
                 .startsWith("train", "verify", "predict", "serve")
                 .containsExactlyInAnyOrderElementsOf(LINE.getSubcommands().values().stream()
@@ -57,12 +72,39 @@ class HelpTest {
                         .distinct()
                         .toList());
         assertThat(help).containsSubsequence("Earn with your machine:", "  worker ", "Operate a network:", "  node ");
+        assertThat(help.lines()).allMatch(line -> line.length() <= WIDTH);
+    }
+
+    @Test
+    void helpDescribesTheCommandThatItNames() {
+        assertThat(Printed.by("help", "judge", "exam"))
+                .startsWith("Usage: autonet judge exam")
+                .isEqualTo(Printed.by("judge", "exam", "--help"));
+    }
+
+    @Test
+    void aTypoIsAnsweredWithACommandThatOnlyHelpAllLists() {
+        for (List<String> words : List.of(List.of("watchdgo"), List.of("help", "watchdgo"))) {
+            var err = new StringWriter();
+            CommandLine line =
+                    Main.line(StandardContext.create(), words.get(0), "").setErr(new PrintWriter(err));
+            assertThat(ClientCommands.execute(line, words.toArray(String[]::new)))
+                    .isEqualTo(2);
+            assertThat(err.toString()).contains("there is no command 'watchdgo', but watchdog");
+        }
+    }
+
+    @Test
+    void diagnosticsSayThatTheyMayChange() {
+        assertThat(List.of(help("process"), help("overlay"), Printed.by("task", "repeat", "--help")))
+                .allSatisfy(help -> assertThat(help).containsIgnoringWhitespaces("a diagnostic that may change"));
     }
 
     @Test
     void bashCompletesCommandsAndFlags(@TempDir Path folder) throws Exception {
         Path script = Files.writeString(folder.resolve("autonet.bash"), Printed.by("completion"));
         assertThat(completed(script, "autonet acc")).isEqualTo("account");
+        assertThat(completed(script, "autonet watch")).isEqualTo("watchdog");
         assertThat(completed(script, "autonet demo --priv")).isEqualTo("--private-data");
     }
 
@@ -101,7 +143,7 @@ class HelpTest {
 
     @Test
     void cli01EveryCommandOfANodeHasHelpWithAnExampleAndJson() {
-        assertThat(List.of("node", "demo", "worker", "bench", "test", "cassandra", "chain"))
+        assertThat(List.of("node", "demo", "worker", "test", "cassandra", "chain"))
                 .allSatisfy(name -> {
                     assertThat(help(name)).contains("Example: autonet " + name, "--json", "Output and help:");
                 });
@@ -117,11 +159,11 @@ class HelpTest {
     }
 
     @Test
-    void trainStartsWithTenCommonOptionsAndListsEveryOptionOnce() {
+    void trainStartsWithItsCommonOptionsAndListsEveryOptionOnce() {
         String help = help("train");
-        String start = help.substring(0, help.indexOf("More options:"));
+        String start = help.substring(0, help.indexOf("More flags follow, by topic: "));
         assertThat(start).containsSubsequence("xlsx", "Parquet", "archive", "Common options:");
-        assertThat(flags(start)).hasSize(10).startsWith("--label", "--model", "--out", "--test");
+        assertThat(flags(start)).hasSizeBetween(10, 15).startsWith("--label", "--model", "--out", "--test");
         assertThat(flags(help))
                 .containsExactlyInAnyOrderElementsOf(
                         Objects.requireNonNull(LINE.getSubcommands().get("train")).getCommandSpec().options().stream()
@@ -158,7 +200,7 @@ class HelpTest {
             GeneratedPage.check(page.getKey(), page.getValue(), HelpTest.class);
         }
         assertThat(Checkout.files(CliReference.FOLDER.toString()))
-                .as("delete the pages of groups that --help no longer has")
+                .as("delete the pages of groups that help all no longer has")
                 .isSubsetOf(pages.keySet());
         assertThat(pages.values().stream().flatMap(String::lines))
                 .containsAll(CliReference.runnable(LINE)

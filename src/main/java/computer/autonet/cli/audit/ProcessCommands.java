@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         name = "process",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "Inspect any process, or send it a signed command.")
+        description = "Inspect any process, or send it a signed command (a diagnostic that may change).")
 public final class ProcessCommands implements Runnable {
     private final CliContext equipment;
 

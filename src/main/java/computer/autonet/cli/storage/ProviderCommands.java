@@ -57,7 +57,7 @@ import picocli.CommandLine.Spec;
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         description = {
-            "Provide paid storage or compute, and show its earnings.",
+            "Rent out disk space, or sandboxes for cloud services. To sell inference, run worker.",
             "Every cluster node offers its free space, up to autonet.overlay.capacity, for",
             "autonet.overlay.least-pay or more. Other machines enrol first."
         })
