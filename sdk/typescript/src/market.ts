@@ -162,9 +162,8 @@ export class Tab {
       .filter(({ round }) => models.some((model) => model.round === round && !model.withdrawnBy))
       .filter(({ price }) => maxPrice === undefined || BigInt(price) <= maxPrice)
       .sort((a, b) => Number(a.unreliable) - Number(b.unreliable) || Number(BigInt(a.price) - BigInt(b.price)));
-    // An older gateway sends no ranks, so the newest round wins.
     const best = models
-      .sort((a, b) => a.rank - b.rank || b.round - a.round)
+      .sort((a, b) => a.rank - b.rank)
       .find((model) => offers.some(({ round }) => round === model.round));
     return offers.filter(({ round }) => round === best?.round);
   }

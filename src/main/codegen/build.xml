@@ -125,17 +125,5 @@
         <copy file="${work}/generated.stamp" todir="${sources}/contracts" overwrite="true" preservelastmodified="true"/>
       </sequential>
     </parallel>
-    <!-- The versioned folder of the multi-release jar keeps Autoid.class apart from AutoId.class where file names ignore case. -->
-    <property name="versioned" location="${project.build.directory}/classes/META-INF/versions/17"/>
-    <uptodate property="alias.current" srcfile="src/main/codegen/Autoid.java" targetfile="${versioned}/computer/autonet/v1/Autoid.class"/>
-    <generator unless:set="alias.current">
-      <arg line="-m jdk.compiler/com.sun.tools.javac.Main --release 17 -proc:none -implicit:none -cp"/>
-      <arg path="${libraries}"/>
-      <arg value="-sourcepath"/>
-      <arg file="${sources}/messages"/>
-      <arg value="-d"/>
-      <arg file="${versioned}"/>
-      <arg file="src/main/codegen/Autoid.java"/>
-    </generator>
   </target>
 </project>

@@ -151,8 +151,7 @@ class Tab:
             and (allowed is None or row.key in allowed)
             and (max_price is None or int(row.value.offer.price) <= max_price)
         ]
-        # An older gateway sends no ranks, so the newest round wins.
-        best = min((row.value.offer.round for row in usable), key=lambda number: (ranks[number], -number), default=0)
+        best = min((row.value.offer.round for row in usable), key=lambda number: ranks[number], default=0)
         usable.sort(key=lambda row: (self._is_unreliable(row), int(row.value.offer.price)))
         return [row for row in usable if row.value.offer.round == best]
 

@@ -15,6 +15,7 @@ import transformers
 from PIL import Image
 
 MAX_TOKENS = 8
+MAX_REASON_TOKENS = 60
 NAME = sys.argv[1]
 SEES = hasattr(transformers.AutoConfig.from_pretrained(NAME), "vision_config")
 
@@ -67,29 +68,37 @@ def encode(messages):
     return inputs["input_ids"][0].tolist(), urls, {key: inputs[key] for key in inputs if key.startswith("pixel")}
 
 
-def listed(texts, logprobs):
-    ranked = sorted(zip(logprobs.tolist(), texts, strict=True), reverse=True)
-    return {"token": ranked[0][1], "top_logprobs": [{"token": text, "logprob": value} for value, text in ranked]}
-
-
 def generate(request):
     ids, urls, pixels = encode(request["messages"])
-    if "response_format" in request:
-        # The judge's schema leaves only the number open.
-        start = '{"ruling": '
-        schema = request["response_format"]["json_schema"]["schema"]
-        numbers = [str(number) for number in schema["properties"]["ruling"]["enum"]]
-        logits = prefix.logits(ids + tokenizer.encode(start, add_special_tokens=False), urls, pixels)
-        allowed = logits[tokenizer.convert_tokens_to_ids(numbers)].log_softmax(-1)
-        return [{"token": start}, listed(numbers, allowed), {"token": "}"}]
-    tokens = []
-    for _ in range(min(MAX_TOKENS, request["max_tokens"])):
-        top = prefix.logits(ids, urls, pixels).log_softmax(-1).topk(20)
-        tokens.append(listed(tokenizer.batch_decode(top.indices[:, None], skip_special_tokens=True), top.values))
-        ids.append(top.indices[0].item())
-        if ids[-1] == tokenizer.eos_token_id:
-            break
-    return tokens
+
+    def tokens(text):
+        return tokenizer.encode(text, add_special_tokens=False)
+
+    def write(start, limit):
+        """Continues the answer greedily, up to a quotation mark."""
+        before, written = ids + tokens(start), []
+        while len(written) < limit and tokenizer.eos_token_id not in written and '"' not in tokenizer.decode(written):
+            written.append(prefix.logits(before + written, urls, pixels).argmax().item())
+        return tokenizer.decode(written, skip_special_tokens=True).split('"')[0]
+
+    def score(start, word):
+        before, total = ids + tokens(start), 0.0
+        for token in tokens(word):
+            total += prefix.logits(before, urls, pixels).log_softmax(-1)[token].item()
+            before.append(token)
+        return total
+
+    if "response_format" not in request:
+        return write("", min(MAX_TOKENS, request["max_tokens"]))
+    # The judge's schema has only texts, and the words of the ruling.
+    answer = {}
+    for name, field in request["response_format"]["json_schema"]["schema"]["properties"].items():
+        start = json.dumps({**answer, name: ""})[:-2]
+        if "enum" in field:
+            answer[name] = max(field["enum"], key=functools.partial(score, start))
+        else:
+            answer[name] = write(start, MAX_REASON_TOKENS)
+    return json.dumps(answer)
 
 
 @functools.lru_cache(maxsize=256)
@@ -97,9 +106,7 @@ def complete(body):
     request = json.loads(body)
     if not SEES and any(isinstance(message["content"], list) for message in request["messages"]):
         return 400, {"error": "this model takes no images"}
-    tokens = generate(request)
-    choice = {"message": {"content": "".join(each["token"] for each in tokens)}, "logprobs": {"content": tokens}}
-    return 200, {"model": request["model"], "choices": [choice]}
+    return 200, {"model": request["model"], "choices": [{"message": {"content": generate(request)}}]}
 
 
 class Handler(BaseHTTPRequestHandler):

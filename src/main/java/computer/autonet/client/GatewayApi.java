@@ -66,7 +66,6 @@ import computer.autonet.v1.TryMessageRequest;
 import computer.autonet.v1.TryMessageResponse;
 import computer.autonet.v1.WatchRequest;
 import computer.autonet.v1.WatchResponse;
-import io.grpc.Status;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Publisher;
@@ -144,10 +143,7 @@ public interface GatewayApi {
 
     Publisher<ListProcessesResponse> listProcesses(ListProcessesRequest request);
 
-    /** Fails with UNIMPLEMENTED on a gateway of an earlier release. */
-    default CompletionStage<ListProjectsResponse> listProjects(ListProjectsRequest request) {
-        return CompletableFuture.failedFuture(Status.UNIMPLEMENTED.asRuntimeException());
-    }
+    CompletionStage<ListProjectsResponse> listProjects(ListProjectsRequest request);
 
     CompletionStage<PutBlobResponse> putBlob(Iterable<PutBlobRequest> chunks);
 

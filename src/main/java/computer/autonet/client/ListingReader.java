@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/** Collects one answer of ListProcesses. It applies the filters again, because earlier gateways ignore them. */
+/** Collects one answer of ListProcesses. It applies the filters again, because a gateway is not trusted to. */
 final class ListingReader {
     private final ListProcessesRequest request;
     private final Map<ProcessId, Long> revisions = new LinkedHashMap<>();

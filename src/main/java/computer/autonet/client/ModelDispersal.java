@@ -60,7 +60,7 @@ public final class ModelDispersal {
         return claimOrUpload(signer, Wish.of(content).forAccount(account), content);
     }
 
-    /** After any failure of the claim, such as an earlier release's refusal, the upload either succeeds or reports the cause. */
+    /** After any failure of the claim, such as for a blob that the network lacks, the upload either succeeds or reports the cause. */
     private CompletionStage<BlobId> claimOrUpload(SigningKey signer, Wish wish, byte[] content) {
         if (content.length < MIN_CLAIMED_BYTES) {
             return client.putBlob(signer, wish, content);

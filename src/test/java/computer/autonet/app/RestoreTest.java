@@ -98,7 +98,7 @@ class RestoreTest {
         byte[] changed = written.clone();
         changed[changed.length - 1] ^= 1;
         Files.write(log, changed);
-        assertThat(SingleNode.refused(writing("import", "backups/one", "second")))
+        assertThat(SingleNode.refused(writing("restore", "backups/one", "second")))
                 .contains("\nEXPORT_UNUSABLE: ", "fails verification");
         Files.write(log, written);
     }
@@ -223,7 +223,7 @@ class RestoreTest {
                     .write(folder.resolve("backup"));
         }
         // JRN-16: the other name of the command.
-        assertThat(Main.run(writing("import", "backup", "second"))).isZero();
+        assertThat(Main.run(writing("restore", "backup", "second"))).isZero();
         try (Node second = node("second")) {
             NetworkClient client = second.client();
             while (Local.await(client.account(LATE), 60).state().balance().isZero()) {

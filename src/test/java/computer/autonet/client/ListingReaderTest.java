@@ -22,10 +22,10 @@ import org.junit.jupiter.api.Test;
 
 class ListingReaderTest {
     @Test
-    void gate40AnEarlierGatewayListsEverythingAndTheClientFilters() {
+    void gate40TheClientFiltersAListingThatHasEverything() {
         var project = new ProcessId(Kind.PROJECT, Hash.digest("project"));
         var task = new ProcessId(Kind.TASK, Hash.digest("task"));
-        var earlier = (GatewayService) Proxy.newProxyInstance(
+        var careless = (GatewayService) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {GatewayService.class},
                 (proxy, method, arguments) -> Source.from(List.of(project, task))
@@ -33,9 +33,9 @@ class ListingReaderTest {
                                 .setProcess(Ids.toProto(id))
                                 .setRevision(7)
                                 .build()));
-        ActorSystem system = TestSystems.classic("earlier");
+        ActorSystem system = TestSystems.classic("careless");
         try {
-            var client = new NetworkClient(new NodeGateway(earlier, Materializer.matFromSystem(system)));
+            var client = new NetworkClient(new NodeGateway(careless, Materializer.matFromSystem(system)));
             assertThat(Local.await(client.changes(Bytes.ofHex("01"), Kind.TASK), 60))
                     .isEqualTo(new Changes(Map.of(task, 7L), Bytes.EMPTY, true));
             assertThat(Local.await(client.openProjects(List.of()), 60)).containsExactly(project);

@@ -13,6 +13,7 @@ import computer.autonet.codec.StateProof;
 import computer.autonet.port.Evaluators;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.v1.AggregatorState;
 import computer.autonet.v1.FindIdentityRequest;
 import computer.autonet.v1.FindIdentityResponse;
@@ -92,7 +93,7 @@ import computer.autonet.v1.TryMessageRequest;
 import computer.autonet.v1.TryMessageResponse;
 import computer.autonet.v1.WatchRequest;
 import computer.autonet.v1.WatchResponse;
-import io.grpc.Status;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -100,7 +101,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.grpc.GrpcServiceException;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.JavaFlowSupport;
 import org.apache.pekko.stream.javadsl.Source;
@@ -419,10 +419,19 @@ public final class InMemoryNetwork implements GatewayService {
         return JavaFlowSupport.Source.fromPublisher(locked(() -> gateway.listProcesses(in)));
     }
 
-    /** It has no project index, like the gRPC gateway of an earlier release. */
+    /** Only the ids, the newest first, and without filters. */
     @Override
     public CompletionStage<ListProjectsResponse> listProjects(ListProjectsRequest request) {
-        return CompletableFuture.failedFuture(new GrpcServiceException(Status.UNIMPLEMENTED));
+        List<ProcessId> all = processes().stream()
+                .filter(id -> id.kind().equals(Kind.PROJECT) && state(id) instanceof ProjectState.Founded)
+                .sorted(Comparator.comparingLong(id -> -log(id).get(0).draft().timestampMillis()))
+                .toList();
+        var page = ListProjectsResponse.newBuilder().setRows(all.size());
+        all.stream()
+                .skip(request.getFromRow())
+                .limit(request.getMaxRows())
+                .forEach(id -> page.addProjectsBuilder().setProject(Ids.toProto(id)));
+        return CompletableFuture.completedFuture(page.build());
     }
 
     @Override

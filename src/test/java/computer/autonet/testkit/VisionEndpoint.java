@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -67,17 +66,9 @@ public final class VisionEndpoint implements AutoCloseable {
     private static String answer(JsonNode request, Sight sight) {
         List<byte[]> images = sight == Sight.DROPS ? List.of() : images(request);
         String colour = images.isEmpty() ? "red" : Pictures.colour(images.get(images.size() - 1), 0, 0);
-        double first = images.isEmpty() ? 0.5 : colour.equals("red") ? 0.9 : 0.1;
-        return String.format(
-                Locale.ROOT,
-                """
-                {"model": "%s", "choices": [{"message": {"content": "%s"}, "logprobs": {"content": [{"top_logprobs": [
-                  {"token": "1", "logprob": %s}, {"token": "2", "logprob": %s}]}]}}]}
-                """,
-                request.path("model").asText(),
-                content(request, colour),
-                Math.log(first),
-                Math.log(1 - first));
+        return """
+                {"model": "%s", "choices": [{"message": {"content": "%s"}}]}
+                """.formatted(request.path("model").asText(), content(request, colour));
     }
 
     private static String content(JsonNode request, String colour) {
@@ -86,7 +77,7 @@ public final class VisionEndpoint implements AutoCloseable {
             String ruling = words.get(colour.equals("red") ? 1 : 2).asText();
             return "{\\\"reason\\\": \\\"It is " + colour + ".\\\", \\\"ruling\\\": \\\"" + ruling + "\\\"}";
         }
-        return request.has("response_format") ? "{\\\"ruling\\\": 1}" : colour + ".";
+        return colour + ".";
     }
 
     public URI address() {

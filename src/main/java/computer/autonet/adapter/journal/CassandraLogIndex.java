@@ -20,7 +20,6 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.persistence.cassandra.query.javadsl.CassandraReadJournal;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 
@@ -29,7 +28,7 @@ import org.apache.pekko.persistence.query.PersistenceQuery;
  * One row of {@code logs} holds the cursors' origin, and exists only while both tables are complete.
  */
 public final class CassandraLogIndex implements LogIndex {
-    /** The cluster role of the nodes that maintain the index. Earlier releases lack it. */
+    /** During a rolling upgrade, a node of release 0.6 discards the index beside a member without this cluster role. */
     public static final String ROLE = "log-index";
 
     /** Allows for ten seconds between the nodes' clocks. */
@@ -190,35 +189,14 @@ public final class CassandraLogIndex implements LogIndex {
         return new Page(ids, rows.hasMorePages() ? Optional.of(rest) : afterwards);
     }
 
-    /** Empty while the index may lack a write. Discards the origin beside an earlier release, and builds the index after it. */
+    /** Empty until the index is complete. Builds it if it is missing. */
     private CompletionStage<Optional<Long>> origin() {
         return execute("SELECT origin FROM " + logs.name() + ORIGIN_ROW).thenCompose(rows -> {
             Optional<Long> stored = Optional.ofNullable(rows.one()).map(row -> row.getLong(0));
-            Writers writers = writers();
-            if (stored.isPresent() && writers == Writers.MIXED) {
-                return execute("DELETE FROM " + logs.name() + ORIGIN_ROW).thenApply(deleted -> Optional.empty());
-            }
-            return stored.isEmpty() && writers == Writers.INDEXING
+            return stored.isEmpty()
                     ? build().completeOnTimeout(Optional.empty(), BUILD_WAIT_SECONDS, TimeUnit.SECONDS)
                     : CompletableFuture.completedFuture(stored);
         });
-    }
-
-    private enum Writers {
-        UNKNOWN,
-        MIXED,
-        INDEXING
-    }
-
-    private Writers writers() {
-        if (!system.settings().HasCluster()) {
-            return Writers.INDEXING;
-        }
-        var members = Cluster.get(system).state().members();
-        if (members.isEmpty()) {
-            return Writers.UNKNOWN;
-        }
-        return members.forall(member -> member.hasRole(ROLE)) ? Writers.INDEXING : Writers.MIXED;
     }
 
     /** Copies Pekko's list of ids. The origin is written last, so an interrupted build starts again. */

@@ -17,7 +17,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import java.util.stream.StreamSupport;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -173,16 +172,6 @@ public final class IdentityLeases {
                 .thenApply(result -> Optional.ofNullable(result.one())
                         .map(row -> row.getString("holder"))
                         .map(IdentityLeases::place));
-    }
-
-    /** Whether any other node has recently renewed an identity in this database. */
-    public CompletionStage<Boolean> hasOtherHolders() {
-        return table.ready()
-                .thenCompose(cql -> cql.executeAsync(SimpleStatement.newInstance("SELECT holder FROM " + table.name())
-                        .setConsistencyLevel(DefaultConsistencyLevel.QUORUM)))
-                .thenApply(result -> StreamSupport.stream(result.currentPage().spliterator(), false)
-                        .map(row -> row.getString("holder"))
-                        .anyMatch(holder -> holder != null && !place(holder).equals(where)));
     }
 
     private static String place(String holder) {

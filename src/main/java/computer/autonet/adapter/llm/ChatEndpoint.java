@@ -132,16 +132,6 @@ public final class ChatEndpoint {
         return model;
     }
 
-    /** Whether over half of today's token budget is spent. */
-    boolean isLowOnTokens() {
-        return tokens.isHalfSpent();
-    }
-
-    /** How long one answer may take. */
-    Duration patience() {
-        return transport.patience();
-    }
-
     /** What always gives the same answer, as far as the endpoint can. */
     ObjectNode request(String instruction, String material, int tokens) {
         ObjectNode body = JSON.createObjectNode();

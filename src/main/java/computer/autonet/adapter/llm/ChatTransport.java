@@ -88,10 +88,6 @@ final class ChatTransport {
         this.sleeper = sleeper;
     }
 
-    Duration patience() {
-        return patience;
-    }
-
     /** The address without user and query, which may hold secrets. */
     String name() {
         return address.getScheme() + "://" + address.getRawAuthority().replaceFirst(".*@", "") + address.getRawPath();

@@ -37,11 +37,6 @@ final class DailyTokens {
         }
     }
 
-    synchronized boolean isHalfSpent() {
-        resetOnNewDay();
-        return used > most / 2;
-    }
-
     /** Takes what a question will cost. */
     synchronized void reserve(String request) {
         resetOnNewDay();

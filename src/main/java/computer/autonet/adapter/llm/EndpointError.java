@@ -64,9 +64,6 @@ record EndpointError(int status, String message) {
         if (isTooLong()) {
             return tooLong(cause);
         }
-        if (rejects("logprobs")) {
-            return new JudgeException(Reason.NO_PROBABILITIES, cause, "use --without-probabilities, or another model");
-        }
         if (images && rejectsImages()) {
             return cannotSee(cause);
         }

@@ -147,9 +147,7 @@ public final class AccountCommands implements Runnable {
             if (entries > 0) {
                 addEarnings(report, session, hash, entries, output);
             }
-            if (output.json()) {
-                report.with("stakes", stakes(account));
-            } else {
+            if (!output.json()) {
                 report.with("console", ConsolePaths.directions(session.address(), ConsolePaths.identity(hash)));
             }
             proof.write(session, session.account(hash), report);
@@ -187,24 +185,6 @@ public final class AccountCommands implements Runnable {
                         .with("until", until(lock))
                         .with("released", lock.released())));
         return locks;
-    }
-
-    /** The locks that back a role in a project, with the keys that scripts for an earlier release read. */
-    private static List<Report> stakes(AccountState account) {
-        List<Report> stakes = new ArrayList<>();
-        account.locks().forEach((number, lock) -> {
-            if (lock.holder().kind().equals(Kind.PROJECT)
-                    && Role.labelled(lock.purpose()).isPresent()) {
-                stakes.add(new Report()
-                        .with("lock", number)
-                        .with("project", lock.holder())
-                        .with("role", lock.purpose())
-                        .with("amount", lock.amount())
-                        .with("until", until(lock))
-                        .with("released", lock.released()));
-            }
-        });
-        return stakes;
     }
 
     /** A provider's stake, and a lock in a process's own escrow, last until their holder releases them. */

@@ -89,7 +89,6 @@ public final class MandateCommands implements Runnable {
                             names = "--may",
                             split = ",",
                             paramLabel = "RIGHT",
-                            converter = RightConverter.class,
                             defaultValue = "transfer",
                             description = "transfer, create and lock, or some of these (default: ${DEFAULT-VALUE}).")
                     List<Right> rights,

@@ -12,7 +12,6 @@ import computer.autonet.client.RefusedException;
 import computer.autonet.client.court.BannedModels;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.MarketMembers;
-import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -22,10 +21,8 @@ import computer.autonet.protocol.market.ChainBeneficiary;
 import computer.autonet.protocol.market.MarketStakes;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.process.Code;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.trial.CourtTerms;
-import computer.autonet.service.batch.DefaultPrice;
 import computer.autonet.terminal.BridgeOption;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
@@ -105,12 +102,6 @@ final class MarketCreateCommand implements Callable<Integer> {
             description = "How long an answer can be challenged (default: ${DEFAULT-VALUE}).")
     String window = "10m";
 
-    @Option(
-            names = "--full-price",
-            description =
-                    "Let automatic workers ask more for a larger model. Without it, the market asks for a discount.")
-    boolean fullPrice;
-
     MarketCreateCommand(CliContext context) {
         this.context = context;
     }
@@ -128,10 +119,7 @@ final class MarketCreateCommand implements Callable<Integer> {
                 .filter(text -> address.isEmpty())
                 .map(text -> signer.owner(context, gateway, text));
         try (Session session = gateway.open(context.connector())) {
-            session.require(RulesFeature.MARKETS);
-            if (fullPrice) {
-                session.require(RulesFeature.MODEL_PRICES);
-            }
+            session.await(session.client().requireCurrentRules());
             ProcessId projectId = session.process(Kind.PROJECT, project);
             ProjectState.Founded state = session.at(Freshness.RECENT)
                     .created(projectId, ProjectState.Founded.class)
@@ -140,7 +128,7 @@ final class MarketCreateCommand implements Callable<Integer> {
             BannedModels.requireAllowed(state);
             List<Identity> members = MarketMembers.of(state);
             if (!members.isEmpty()) {
-                requireSellable(session, members, key.identity());
+                requireSellable(members, key.identity());
             }
             ProcessId courtId = chosenCourt(session);
             var terms = new MarketTerms(
@@ -163,33 +151,12 @@ final class MarketCreateCommand implements Callable<Integer> {
                     Optional.empty());
             Law law = session.await(session.client().law());
             output.print(MarketReport.of(MarketClient.create(
-                    session.client(), key, priced(terms.withMembers(members).withBlobsIfEnacted(law), state, law))));
+                    session.client(), key, terms.withMembers(members).withBlobsIfEnacted(law))));
         }
         return 0;
     }
 
-    /** SELL-10: buyers name this market, so they cannot move to a cheaper one if their limits suit only the base price. */
-    private MarketTerms priced(MarketTerms terms, ProjectState.Founded project, Law law) {
-        MarketTerms full = terms.withEconomyIfEnacted(law);
-        if (fullPrice || !terms.members().isEmpty() || full.economy().isEmpty()) {
-            return full;
-        }
-        Amount price = DefaultPrice.withoutDiscount(project.terms());
-        if (price.equals(SellerPolicy.BASE_PRICE)) {
-            return full;
-        }
-        output.progress("note: automatic workers get " + SellerPolicy.BASE_PRICE
-                + " ATN for a row or token at this market, so they serve others first; with --full-price they get "
-                + price);
-        return full.withDiscount();
-    }
-
-    private static void requireSellable(Session session, List<Identity> members, Identity founder) {
-        RulesFeature.CONFIDENTIAL_MARKETS
-                .unlessEnacted(session.await(session.client().law()))
-                .ifPresent(refusal -> {
-                    throw CliException.users("MODEL_CONFIDENTIAL", refusal.detail(), refusal.remedy());
-                });
+    private static void requireSellable(List<Identity> members, Identity founder) {
         if (!members.contains(founder)) {
             throw CliException.users(
                     "MODEL_CONFIDENTIAL",

@@ -81,7 +81,6 @@ public final class MarketReport {
                 .with("court", terms.court())
                 .with("royalty", Unit.SHARE.write(terms.royalty()))
                 .with("network fee", terms.economy().map(term -> Unit.SHARE.write(term.networkFee())))
-                .with("discount", Optional.of(terms.hasDiscount()).filter(asked -> asked))
                 .with(
                         "beneficiary",
                         terms.chain()

@@ -13,7 +13,6 @@ import computer.autonet.agent.AgentTrainings;
 import computer.autonet.api.Autonet;
 import computer.autonet.api.TrainOptions;
 import computer.autonet.cli.train.TrainCommand;
-import computer.autonet.ml.selection.LocalModelName;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.support.UserError;
 import java.io.IOException;
@@ -122,14 +121,7 @@ record TrainingTools(AgentRoot root, AgentTrainings trainings, Optional<AgentCon
     /** No name of the Hub, whose download would tell it a text of the agent's choice; no ONNX file, whose reader opens its neighbours. */
     private String model(ToolArguments arguments) throws IOException {
         if (arguments.json(PRETRAINED).isEmpty()) {
-            String family = arguments.find(MODEL).orElse("auto");
-            if (LocalModelName.isShadowed(family, Path.of("."))) {
-                throw new UserError(
-                        "PATH_REFUSED",
-                        family + " also names a model in the server's working directory",
-                        "start the server in another");
-            }
-            return family;
+            return arguments.find(MODEL).orElse("auto");
         }
         arguments.requireOneOf(MODEL, PRETRAINED);
         Path folder = root.readable(arguments.text(PRETRAINED));

@@ -17,16 +17,15 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code ./autonet restore}, or {@code import}: a backup becomes the journal of a network that has lost its own. */
+/** {@code ./autonet restore}: a backup becomes the journal of a network that has lost its own. */
 @Command(
         name = "restore",
-        aliases = "import",
         mixinStandardHelpOptions = true,
         description = {
             "Verify a backup, and write it into the empty journal of a network whose nodes are all stopped.",
             "Blobs and users' files are restored to the configured node, which copies them to other nodes.",
             "If it is interrupted, restore the same backup again.",
-            "autonet import is the same command. Both also take an export of the whole network.",
+            "It also takes an export of the whole network.",
             "With --in-place, continue from a journal that you have put back, such as a Cassandra snapshot."
         },
         footer = {

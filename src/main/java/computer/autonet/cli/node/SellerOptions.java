@@ -26,7 +26,7 @@ final class SellerOptions {
             paramLabel = "ATN",
             defaultValue = SellerPolicy.AUTO_PRICE,
             description =
-                    "With --auto: your price for one row, token or million gas, whatever the model (default: ${DEFAULT-VALUE}, which is 0.00001, and more for larger models unless a job asks for a discount; full gives no discounts).")
+                    "With --auto: your price for one row, token or million gas, whatever the model (default: ${DEFAULT-VALUE}, which is 0.00001, and more for larger models).")
     String minPrice = SellerPolicy.AUTO_PRICE;
 
     /** @param selective whether the worker takes only approved projects, and so sells to strangers only if the flag says so */

@@ -21,10 +21,7 @@ record BountyListing(ProcessId id, ProjectState.Founded state, BountyStatus stat
                 .setOpenBounties(true)
                 .setMaxRows(limit)
                 .build();
-        return ProjectPage.ask(session, request).stream()
-                .flatMap(page -> page.getProjectsList().stream())
-                // An earlier release ignores the filter.
-                .filter(summary -> summary.getBounty().getOpen())
+        return ProjectPage.ask(session, request).getProjectsList().stream()
                 .limit(limit)
                 .map(summary -> Ids.fromProto(summary.getProject()))
                 .flatMap(id -> of(id, session.project(id)).stream())

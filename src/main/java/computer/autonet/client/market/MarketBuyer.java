@@ -39,7 +39,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** Buys answers on one tab from the cheapest provider that gives them (MARKET-11). Thread-safe; only {@link #send} does not block. */
 public final class MarketBuyer implements AutoCloseable {
@@ -82,7 +81,6 @@ public final class MarketBuyer implements AutoCloseable {
     private volatile Set<Hash> providers = Set.of();
     private Optional<MarketClient.Catalogue> cached = Optional.empty();
     private volatile long refreshMillis;
-    private volatile boolean sawOffers;
 
     /** Uses a tab that is open already. */
     public MarketBuyer(MarketClient market, SigningKey key, long tab) {
@@ -169,8 +167,7 @@ public final class MarketBuyer implements AutoCloseable {
     }
 
     /**
-     * Tries the providers of a round in the order of their prices. At most one of them is paid. If those that this buyer has seen have
-     * left for a better-paid market, it waits for their return (SELL-09).
+     * Tries the providers of a round in the order of their prices. At most one of them is paid.
      *
      * @param round 0 for the best on offer
      * @throws RefusedException with the reason of the first provider if none answers
@@ -179,32 +176,23 @@ public final class MarketBuyer implements AutoCloseable {
         requireFollowing();
         Map<Hash, RefusedException> failures = new LinkedHashMap<>();
         var intent = new Intent();
-        Supplier<Optional<PaidAnswer>> askEach = () -> {
-            failures.clear();
-            for (Map.Entry<Hash, MarketProvider> provider : candidates(round, maxPrice)) {
-                Optional<PaidAnswer> answer = attempt(
-                        provider.getKey(),
-                        provider.getValue().offer(),
-                        Bytes.of(request),
-                        maxUnits,
-                        intent,
-                        why -> failures.put(provider.getKey(), why));
-                if (answer.isPresent()) {
-                    avoided.answeredAfter(market, failures);
-                    return answer;
-                }
+        for (Map.Entry<Hash, MarketProvider> provider : candidates(round, maxPrice)) {
+            Optional<PaidAnswer> answer = attempt(
+                    provider.getKey(),
+                    provider.getValue().offer(),
+                    Bytes.of(request),
+                    maxUnits,
+                    intent,
+                    why -> failures.put(provider.getKey(), why));
+            if (answer.isPresent()) {
+                avoided.answeredAfter(market, failures);
+                return answer.get();
             }
-            if (!failures.isEmpty()) {
-                refreshMillis = 0;
-            }
-            return Optional.empty();
-        };
-        Optional<PaidAnswer> answer = askEach.get();
-        if (answer.isEmpty() && sawOffers && OutbidSellers.awaitReturn(market, terms)) {
-            refreshMillis = 0;
-            answer = askEach.get();
         }
-        return answer.orElseThrow(() -> failures.values().stream().findFirst().orElseGet(market::noProvider));
+        if (!failures.isEmpty()) {
+            refreshMillis = 0;
+        }
+        throw failures.values().stream().findFirst().orElseGet(market::noProvider);
     }
 
     /** A read costs the node more than a request does, so concurrent requests share one. */
@@ -233,7 +221,6 @@ public final class MarketBuyer implements AutoCloseable {
         if (offers.isEmpty()) {
             return offers;
         }
-        sawOffers = true;
         var affordable = offers.stream()
                 .filter(row -> maxPrice.map(
                                 most -> most.covers(row.getValue().offer().price()))

@@ -54,16 +54,11 @@ public record MarketClient(NetworkClient client, ProcessId id) {
 
     private static final long POLL_MILLIS = 50;
 
-    /**
-     * Creates a market, and waits until it exists. An open market whose terms have no economy keeps the base price
-     * (SELL-10); {@link MarketTerms#withEconomyIfEnacted} selects the full one.
-     */
+    /** Creates a market, and waits until it exists. */
     public static MarketClient create(NetworkClient client, SigningKey founder, MarketTerms terms) {
         Law law = await(client, client.law());
-        // A node of an earlier release would call the new terms malformed.
-        requireNone(terms.unlessEnacted(law));
         var create = new AccountCommand.Create(
-                new MarketCommand.Found(founder.identity(), asCreated(terms, law), Optional.empty()));
+                new MarketCommand.Found(founder.identity(), terms.withEconomyIfEnacted(law), Optional.empty()));
         ProcessId account = await(client, client.network())
                 .owned(Kind.ACCOUNT, founder.identity().address());
         Receipt receipt = await(client, client.submit(founder, account, create));
@@ -77,12 +72,6 @@ public record MarketClient(NetworkClient client, ProcessId id) {
             market.await(CompletableFuture.runAsync(() -> {}, client.timer().after(POLL_MILLIS)));
         }
         return market;
-    }
-
-    /** The terms that {@link #create} gives a market. */
-    static MarketTerms asCreated(MarketTerms terms, Law law) {
-        MarketTerms enacted = terms.withEconomyIfEnacted(law);
-        return terms.economy().isEmpty() && terms.members().isEmpty() ? enacted.withDiscount() : enacted;
     }
 
     private boolean exists() {

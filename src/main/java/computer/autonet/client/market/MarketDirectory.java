@@ -16,7 +16,6 @@ import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.protocol.process.Code;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.CourtTerms;
 import java.util.Collections;
 import java.util.Comparator;
@@ -74,19 +73,12 @@ public final class MarketDirectory {
     }
 
     /**
-     * The terms with which a buyer creates a market for a function. Automatic workers ask the base price there, whatever the model,
-     * and serve other markets first (SELL-09).
+     * The terms with which a buyer creates a market for a function.
      *
-     * @throws RefusedException before rules version 5, or if the court is missing or takes no challenges
+     * @throws RefusedException if the court is missing or takes no challenges
      */
     public MarketTerms defaultTerms(SoldFunction function, Hash founder) {
-        return fullPriceTerms(function, founder).withDiscount();
-    }
-
-    /** The {@link #defaultTerms} without a discount: automatic workers ask more for a larger model (SELL-07). */
-    public MarketTerms fullPriceTerms(SoldFunction function, Hash founder) {
         Law law = MarketClient.await(client, client.law());
-        MarketClient.requireNone(RulesFeature.FUNCTION_MARKETS.unlessEnacted(law));
         CourtTerms jury = MarketClient.await(client, client.at(Freshness.FIXED).state(court, CourtState.Founded.class))
                 .orElseThrow(() ->
                         new RefusedException(Code.NO_SUCH_PROCESS.name(), "there is no " + court, "see court list"))
@@ -104,7 +96,7 @@ public final class MarketDirectory {
 
     /** The open markets that a buyer can use instead of creating one with these terms; those with most active providers first. */
     public List<Listed> matching(MarketTerms wanted) {
-        MarketTerms asCreated = MarketClient.asCreated(wanted, MarketClient.await(client, client.law()));
+        MarketTerms asCreated = wanted.withEconomyIfEnacted(MarketClient.await(client, client.law()));
         refresh(Set.of());
         return open.values().stream()
                 .filter(listed -> isAcceptable(listed.terms(), asCreated))

@@ -29,9 +29,6 @@ public final class PieceBuyer {
     /** How long a function's market may be without a usable provider, in piece times. Workers first download the model. */
     private static final int PATIENCE = 60;
 
-    /** SELL-09: busy sellers stay away from a market with a discount for minutes, however short its pieces are. */
-    private static final long DISCOUNT_PATIENCE_MILLIS = 900_000;
-
     /** One run of a job. {@code clock} gives milliseconds. */
     public record Job(
             RowSpool rows,
@@ -295,9 +292,6 @@ public final class PieceBuyer {
         // Once providers have come and are of no use, others are less likely to follow.
         long arrival = job.policy.startMillis()
                 * (quotes.providers().isEmpty() && audit.fault().isEmpty() ? PATIENCE : PATIENCE / 10);
-        if (terms.hasDiscount() && quotes.busySellers() > 0) {
-            arrival = Math.max(arrival, DISCOUNT_PATIENCE_MILLIS);
-        }
         long patience = busy ? terms.lockMillis() : job.policy.waitsForProviders() ? arrival : -1;
         if (now() - activeMillis > patience) {
             throw audit.fault().filter(fault -> !busy).orElseGet(() -> refusal(obstacle));

@@ -50,10 +50,10 @@ final class MemberRecords {
         }
     }
 
-    /** Release d98cdfe3 recorded no protocol. Its unencrypted secret shows that the member has joined with protocol 1. */
+    /** A session without a recorded protocol has protocol 1. */
     static StudyHistory history(WorkStore store) {
         if (store.load(SESSION).isEmpty()) {
-            return store.load(SECRET).isPresent() ? new StudyHistory(false, StudyProtocol.V1) : StudyHistory.NONE;
+            return StudyHistory.NONE;
         }
         int number = store.load(PROTOCOL)
                 .map(saved -> saved.length == 1 ? (int) saved[0] : 0)

@@ -80,17 +80,9 @@ public record Study(
 
     /** What to do if other terms have another protocol (FED-19). */
     Optional<String> protocolAdvice(FederationTerms other) {
-        boolean ownIsFirst = settings.protocol() == StudyProtocol.V1;
-        if (other.settings().size() <= FIRST_SETTINGS) {
-            return ownIsFirst
-                    ? Optional.empty()
-                    : Optional.of(
-                            "they use the older protocol 1, which protects less:"
-                                    + " have them upgrade and add --study-protocol 2, or consent to it with --study-protocol 1");
-        }
-        if (ownIsFirst) {
-            return Optional.of(
-                    "you use the older protocol 1: change to theirs with --study-protocol 2, unless each of them consents to yours");
+        if (other.settings().size() <= FIRST_SETTINGS && settings.protocol() != StudyProtocol.V1) {
+            return Optional.of("they use the older protocol 1, which protects less: have them upgrade Autonet,"
+                    + " or give the study a new name if it has begun");
         }
         return differences(other).contains("protocol")
                 ? Optional.of("they use a newer protocol: upgrade Autonet")

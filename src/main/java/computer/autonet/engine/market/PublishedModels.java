@@ -72,7 +72,7 @@ public final class PublishedModels implements AutoCloseable {
         return use(market, round, model -> model.answer(request, maxUnits, cancelled));
     }
 
-    /** MARKET-19: providers and jurors of release 0.4 find a piece invalid, so it stays invalid in every request that they can read. */
+    /** MARKET-19: a piece is invalid in a request without blob payloads. Verdicts on such requests depend on that, so it cannot change. */
     static void requireKnownFormat(MarketRequest request, Bytes input) {
         if (!request.acceptsBlob() && Pieces.isPiece(input)) {
             throw new MarketModel.InvalidRequestException(

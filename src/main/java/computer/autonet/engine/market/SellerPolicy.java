@@ -18,17 +18,13 @@ import java.util.TreeMap;
  *
  * @param court the only one that may slash the seller
  * @param chosenPrice for one unit of any model, after the royalty; if empty, each market's default price (SELL-07)
- * @param givesDiscounts whether it serves markets that ask for the base price instead of the model's (SELL-09)
  */
-public record SellerPolicy(ProcessId court, Optional<Amount> chosenPrice, boolean givesDiscounts) {
+public record SellerPolicy(ProcessId court, Optional<Amount> chosenPrice) {
     /** The lowest default price. At it, the least stake covers five million unsettled units. */
     public static final Amount BASE_PRICE = Amount.parseTokens("0.00001");
 
     /** The value of {@code --min-price} that chooses no price. */
     public static final String AUTO_PRICE = "auto";
-
-    /** The same without discounts. */
-    public static final String FULL_PRICE = "full";
 
     /** A fifth of it must be enough to deliver a decline, because a miss is charged. */
     private static final Duration MIN_ANSWER = Duration.ofSeconds(30);
@@ -40,23 +36,6 @@ public record SellerPolicy(ProcessId court, Optional<Amount> chosenPrice, boolea
 
     /** A smaller budget is not worth loading a model for. */
     private static final int MIN_UNITS = 100;
-
-    public SellerPolicy(ProcessId court, Optional<Amount> chosenPrice) {
-        this(court, chosenPrice, true);
-    }
-
-    /** Whether a market with these terms pays this seller less than another would for the same model. */
-    public boolean isDiscounted(MarketTerms terms) {
-        return chosenPrice.isEmpty() && terms.hasDiscount();
-    }
-
-    /**
-     * Whether this seller leaves such a market early for one that pays the full price (SELL-09). It never leaves a
-     * project's market early, because a job there does not wait for providers to return.
-     */
-    public boolean givesWay(MarketTerms terms) {
-        return isDiscounted(terms) && terms.function().isPresent();
-    }
 
     /** Why a market with these terms is not served. */
     public Optional<String> objection(MarketTerms terms, Law law) {
@@ -74,8 +53,6 @@ public record SellerPolicy(ProcessId court, Optional<Amount> chosenPrice, boolea
             return Optional.of("it requires a stake above " + mostStake.brief() + " ATN");
         } else if (terms.royalty() > Law.WHOLE / 2) {
             return Optional.of("its royalty is above 50%");
-        } else if (!givesDiscounts && isDiscounted(terms)) {
-            return Optional.of("it asks for a discount, and --min-price is " + FULL_PRICE);
         }
         return Optional.empty();
     }

@@ -128,7 +128,7 @@ public record CommitteeStart(ProcessState<?> state, List<SealedEntry> entries, S
         var request = GetCertifiedStateRequest.newBuilder()
                 .setValidatorsAt(checkpoint.map(id -> Ids.bytes(id)).orElse(ByteString.EMPTY))
                 .build();
-        // A gateway of an earlier release refuses the call.
+        // Without a start the caller can still read the committee's whole log.
         return ask(network, genesis, request).exceptionally(failure -> Optional.empty());
     }
 

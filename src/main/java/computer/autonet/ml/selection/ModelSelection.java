@@ -1,7 +1,7 @@
 package computer.autonet.ml.selection;
 
 import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.DataKind;
@@ -54,7 +54,7 @@ public final class ModelSelection {
         if (choice.from().isPresent() && !choice.loraTargets().isEmpty()) {
             throw new UserError("FLAG_INVALID", "--from already fixes the adapted layers", "leave out --lora-targets");
         }
-        this.choice = LocalModelName.resolve(choice, Path.of("."));
+        this.choice = choice;
         this.options = options;
         this.project = project;
         this.progress = progress;
@@ -82,7 +82,7 @@ public final class ModelSelection {
 
     /** Runs and records of earlier revisions may have the English encoder for any language (DATA-42). */
     private static boolean suitsEncoderToLanguage(DataImporter importer) {
-        return importer.options().revision().isAtLeast(ReaderRevision.SIXTH);
+        return importer.options().revision().has(ReaderFeature.ENCODER_BY_LANGUAGE);
     }
 
     private boolean hasDefaultEncoder() {

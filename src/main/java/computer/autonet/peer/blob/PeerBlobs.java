@@ -164,24 +164,10 @@ public final class PeerBlobs implements Blobs, PrunableBlobs {
     }
 
     private long replicateAll() throws InterruptedException, ExecutionException {
-        // A peer of an earlier release ignores upload records, and must not delay every blob.
-        Set<ActorRef<KeeperRequest>> ignoring = ConcurrentHashMap.newKeySet();
         var requests = new BlobReplicator.Peers() {
             @Override
             public CompletionStage<Boolean> has(ActorRef<KeeperRequest> peer, BlobId id) {
-                if (ignoring.contains(peer)) {
-                    // Unlike a lookup, this makes a peer that was only slow fetch the record.
-                    return copyTo(peer, id);
-                }
-                return uploads.with(peer, id)
-                        .handle((known, silent) -> {
-                            if (silent == null) {
-                                return hold(peer, id, peer, LOOKUP);
-                            }
-                            ignoring.add(peer);
-                            return copyTo(peer, id);
-                        })
-                        .thenCompose(held -> held);
+                return uploads.with(peer, id).thenCompose(known -> hold(peer, id, peer, LOOKUP));
             }
 
             @Override

@@ -37,7 +37,7 @@ record UploadExchange(ActorSystem<?> system, Blobs local, Optional<UploadLedger>
                 .orElseGet(() -> CompletableFuture.completedFuture(UploadRecord.NONE));
     }
 
-    /** The same before taking over a peer's copy. Earlier releases do not answer, so the copy of a silent peer is permanent. */
+    /** The same before taking over a peer's copy. A slow answer must neither fail a read nor lose an upload, so the copy is then permanent. */
     CompletionStage<UploadRecord> beforeCopy(ActorRef<KeeperRequest> peer, BlobId id) {
         return with(peer, id).exceptionallyCompose(silent -> merge(id, UploadRecord.PERMANENT));
     }
@@ -66,8 +66,7 @@ record UploadExchange(ActorSystem<?> system, Blobs local, Optional<UploadLedger>
                     (others, answer) -> others && answer.expired());
         }
         return all.exceptionallyCompose(silent -> CompletableFuture.failedFuture(new BlobException(
-                BlobException.Reason.UNANSWERED,
-                "nothing is pruned while a member does not answer or runs a release before 0.5")));
+                BlobException.Reason.UNANSWERED, "nothing is pruned while a member does not answer")));
     }
 
     /** Collects the peers' records, decides, and sends them the result. */

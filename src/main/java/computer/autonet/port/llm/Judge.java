@@ -99,7 +99,11 @@ public interface Judge {
         return judge(brief);
     }
 
-    /** The same in a trial that takes votes for {@code left} more. A judge may then choose a quicker method. */
+    /**
+     * The same in a trial that takes votes for {@code left} more.
+     *
+     * @throws JudgeException with TOO_SLOW if the judge gives up, early enough for a vote that it cannot tell
+     */
     default Judgement judge(Brief brief, List<EvidenceImage> images, Duration left) {
         return judge(brief, images);
     }

@@ -22,10 +22,8 @@ public final class JudgeException extends CodedException {
         OTHER_MODEL,
         /** It would cost more than may be spent today. */
         TOO_EXPENSIVE,
-        /** The endpoint tells no probabilities, and a bare word is worth little. */
-        NO_PROBABILITIES,
-        /** The model's first token is not the number of a ruling, as with a model that thinks first. */
-        NO_RULING,
+        /** The model has not ruled, and the vote is nearly due. */
+        TOO_SLOW,
         /** The prompt does not fit the model's context. */
         CONTEXT_EXCEEDED,
         /** The model used all its tokens before it finished the answer. */

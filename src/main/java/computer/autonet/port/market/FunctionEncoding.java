@@ -23,7 +23,7 @@ final class FunctionEncoding {
     /** The version of a {@link PackedForm}. */
     private static final String PACKED = "packed";
 
-    /** Precedes a model that release 0.5 cannot compute, so that it declines it before it fetches or stakes anything. */
+    /** Precedes a model with one of the {@link #LATER_SETTINGS}, or a quantized encoder. It is part of the hash that names such a function. */
     private static final byte LATER = 'N';
 
     private static final List<String> LATER_SETTINGS = List.of(PretrainedHead.SETTING, REQUESTS, PACKED);

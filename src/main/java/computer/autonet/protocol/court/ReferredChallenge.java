@@ -83,8 +83,8 @@ public record ReferredChallenge(ProcessId subject, Command challenge, Command re
     }
 
     /**
-     * COURT-12: adds the outvoted jurors that may be honest to the abstainers. The court decides this, because a new field in the
-     * matter would make the trial unreadable to jurors of earlier releases.
+     * COURT-12: adds the outvoted jurors that may be honest to the abstainers. The court decides this, and stored logs replay
+     * to the same hashes only while the trial's matter and its settlement keep their fields.
      */
     static CourtCommand.Settle withExcusedJurors(CourtCommand.Settle votes) {
         Stream<Identity> excused = votes.liable().stream()

@@ -103,19 +103,11 @@ public record MarketTerms(
 
     /** MARKET-28: the terms that a market gets if it is created with these under the law. */
     public MarketTerms withEconomyIfEnacted(Law law) {
+        boolean discount = economy.filter(MarketEconomy::discount).isPresent();
         return withEconomy(
                 RulesFeature.PROPORTIONAL_FINES.isEnacted(law)
-                        ? Optional.of(new MarketEconomy(NetworkFee.of(law).millionths(), hasDiscount()))
+                        ? Optional.of(new MarketEconomy(NetworkFee.of(law).millionths(), discount))
                         : Optional.empty());
-    }
-
-    /** SELL-09: asks automatic sellers for the base price. Terms without an economy have that price already. */
-    public MarketTerms withDiscount() {
-        return withEconomy(economy.map(term -> new MarketEconomy(term.networkFee(), true)));
-    }
-
-    public boolean hasDiscount() {
-        return economy.filter(MarketEconomy::discount).isPresent();
     }
 
     private MarketTerms withEconomy(Optional<MarketEconomy> term) {

@@ -10,7 +10,6 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.SoldFunction;
-import computer.autonet.protocol.project.ProjectTerms;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Optional;
@@ -24,39 +23,34 @@ public final class DefaultPrice {
 
     private DefaultPrice() {}
 
-    /** At a market with these terms, which sells this function. Gas already follows the work, so a program costs the base price. */
+    /** At a market with these terms, which sells this function. */
     public static Amount of(MarketTerms terms, MarketFunction function) {
-        return followsModel(terms) ? withoutDiscount(function) : SellerPolicy.BASE_PRICE;
+        return followsModel(terms) ? of(function) : SellerPolicy.BASE_PRICE;
     }
 
     /** Reads what the market sells. It blocks. */
     public static Amount at(MarketClient market) {
-        return followsModel(market.terms()) ? withoutDiscount(market) : SellerPolicy.BASE_PRICE;
-    }
-
-    /** For what a market of rules version 6 sells. It blocks. */
-    public static Amount withoutDiscount(MarketClient market) {
-        Optional<SoldFunction> sold = market.terms().function();
-        if (sold.isEmpty()) {
-            return withoutDiscount(market.project().terms());
+        if (!followsModel(market.terms())) {
+            return SellerPolicy.BASE_PRICE;
         }
-        return withoutDiscount(MarketFunction.parse(
-                market.await(market.client().getBlob(sold.get().description(), MarketFunction.MAX_BYTES))));
-    }
-
-    private static Amount withoutDiscount(MarketFunction function) {
-        return function instanceof MarketFunction.Model model ? scaled(model.manifest()) : SellerPolicy.BASE_PRICE;
-    }
-
-    /** For a project's model, at a market of rules version 6. */
-    public static Amount withoutDiscount(ProjectTerms project) {
-        return ModelDefinition.of(project.recipe()) instanceof ModelManifest manifest
+        Optional<SoldFunction> sold = market.terms().function();
+        if (sold.isPresent()) {
+            return of(MarketFunction.parse(
+                    market.await(market.client().getBlob(sold.get().description(), MarketFunction.MAX_BYTES))));
+        }
+        return ModelDefinition.of(market.project().terms().recipe()) instanceof ModelManifest manifest
                 ? scaled(manifest)
                 : SellerPolicy.BASE_PRICE;
     }
 
+    /** Gas already follows the work, so a program costs the base price. */
+    private static Amount of(MarketFunction function) {
+        return function instanceof MarketFunction.Model model ? scaled(model.manifest()) : SellerPolicy.BASE_PRICE;
+    }
+
+    /** A market from before rules version 6 keeps the price for which its tabs were funded. */
     private static boolean followsModel(MarketTerms terms) {
-        return terms.economy().isPresent() && !terms.hasDiscount();
+        return terms.economy().isPresent();
     }
 
     private static Amount scaled(ModelManifest model) {

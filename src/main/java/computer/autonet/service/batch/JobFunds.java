@@ -4,10 +4,9 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.batch.RowSpool;
-import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.protocol.market.MarketProvider;
+import computer.autonet.support.Plural;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.output.Report;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,7 +29,7 @@ record JobFunds(BatchOrder order, RowSpool rows, List<MarketProvider> providers)
                 "raise it");
         Amount cost = price.share(rows.count(), 1);
         String need =
-                "the cost of " + Report.count(rows.count(), "input") + " is at least " + cost.briefUp() + " ATN, and ";
+                "the cost of " + Plural.count(rows.count(), "input") + " is at least " + cost.briefUp() + " ATN, and ";
         requireCovered(
                 tab.map(BuyerTabs.Funds::available),
                 cost,
@@ -53,35 +52,12 @@ record JobFunds(BatchOrder order, RowSpool rows, List<MarketProvider> providers)
                 .toList();
     }
 
-    /** SELL-09: a new job asks for a discount if its limits are too low, but a named or continued market keeps its price. */
-    private Optional<String> warningOfPrice(JobMarkets markets, MarketClient market) {
-        if (markets.work().function().isEmpty()) {
-            return Optional.empty();
-        }
-        if (market.terms().hasDiscount()) {
-            return order.market().isPresent() ? Optional.empty() : Optional.of(warningOfDiscount(markets.fullPrice()));
-        }
-        Amount price = markets.defaultPrice(Optional.of(market));
-        if (price.equals(SellerPolicy.BASE_PRICE)
-                || providers.stream().anyMatch(each -> !each.offer().price().covers(price))) {
-            return Optional.empty();
-        }
-        String asked = "warning: the default price for this model is " + price + " ATN for a row or token";
-        if (order.maxPrice().filter(limit -> !limit.covers(price)).isPresent()) {
-            return Optional.of(asked + ", so only a cheaper provider can take the job; raise --max-price");
-        }
-        Amount cost = price.share(rows.units(rows.all()), 1);
-        return order.budget()
-                .filter(budget -> !budget.covers(cost))
-                .map(budget -> asked + ", so the rows cost up to " + cost.briefUp() + " ATN, and --budget is " + budget
-                        + "; the job stops when that is spent, and a new run continues it");
-    }
-
-    private String warningOfDiscount(Amount fullPrice) {
-        return "warning: this job asks for a discount, to " + SellerPolicy.BASE_PRICE + " ATN for a row or token, so"
-                + " workers serve other jobs first, and some may refuse it; the default price needs --budget "
-                + fullPrice.share(rows.units(rows.all()), 1).briefUp()
-                + (order.maxPrice().isPresent() ? " and --max-price " + fullPrice : "");
+    /** SELL-09: a job that continues, or that names its market or providers, is not refused for its limits. */
+    private static Optional<String> warningOfPrice(JobMarkets markets, MarketClient market) {
+        return markets.work()
+                .function()
+                .flatMap(sold -> markets.shortfall(Optional.of(market)))
+                .map(shortfall -> "warning: " + shortfall.problem() + ", so the job may stop early");
     }
 
     private Optional<String> noteOnStakes(List<MarketProvider> usable) {

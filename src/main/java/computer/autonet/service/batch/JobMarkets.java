@@ -21,8 +21,8 @@ import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.SoldFunction;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.support.ProgressMeter;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.ProlongBlobRequest;
@@ -36,7 +36,7 @@ import java.util.concurrent.CompletionStage;
 /**
  * Finds or creates the market of a job (BATCH-08).
  *
- * @param units the most that the job buys, which decides whether its budget needs a discount
+ * @param units the most that the job buys, which its budget must cover
  */
 record JobMarkets(Session session, BatchOrder order, SoldWork work, long units) {
     private static final int MAX_TIME_SCALE = 20;
@@ -67,19 +67,20 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work, long units) 
     }
 
     static MarketClient find(Session session, String id) {
-        session.require(RulesFeature.MARKETS);
         return new MarketClient(session.client(), session.process(MarketRules.KIND, id));
     }
 
     ProcessId court() {
-        session.require(RulesFeature.FUNCTION_MARKETS);
         return order.court()
                 .map(id -> session.process(Kind.COURT, id))
                 .or(() -> NetworkCourt.of(session.await(session.client().genesis())))
-                .orElseThrow(() -> CliException.users(
-                        "COURT_MISSING",
-                        "the network has no court of its own",
-                        "name one that its workers accept with --court"));
+                .orElseThrow(() -> {
+                    session.await(session.client().requireCurrentRules());
+                    return CliException.users(
+                            "COURT_MISSING",
+                            "the network has no court of its own",
+                            "name one that its workers accept with --court");
+                });
     }
 
     /** Creates nothing. */
@@ -98,29 +99,11 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work, long units) 
                 session.client(), order.payer().key(), terms(new MarketDirectory(session.client(), court())));
     }
 
-    /** SELL-09: a job whose limits do not cover the model's default price asks for the base price. */
-    private MarketTerms terms(MarketDirectory directory) {
-        MarketTerms full = fullPriceTerms(directory);
-        Amount price = DefaultPrice.of(full, work.function().orElseThrow().function());
-        boolean covered = order.maxPrice().map(limit -> limit.covers(price)).orElse(true)
-                && order.budget()
-                        .map(budget -> budget.covers(price.share(units, 1)))
-                        .orElse(true);
-        return covered || price.equals(SellerPolicy.BASE_PRICE) ? full : full.withDiscount();
-    }
-
-    /** The default price at a market without a discount. */
-    Amount fullPrice() {
-        return DefaultPrice.of(
-                fullPriceTerms(new MarketDirectory(session.client(), court())),
-                work.function().orElseThrow().function());
-    }
-
     /** Longer pieces and larger models get longer deadlines, up to those that workers accept. */
-    private MarketTerms fullPriceTerms(MarketDirectory directory) {
+    private MarketTerms terms(MarketDirectory directory) {
         SoldFunction sold = work.sold().orElseThrow();
         Hash founder = order.payer().key().identity().address();
-        MarketTerms usual = directory.fullPriceTerms(sold, founder);
+        MarketTerms usual = directory.defaultTerms(sold, founder);
         long scale = Math.max(
                 1, Math.min(MAX_TIME_SCALE, order.policy(work).startMillis() / BatchOrder.DEFAULT_PIECE_MILLIS));
         return MarketTerms.ofFunction(
@@ -158,8 +141,50 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work, long units) 
                 .busySellers(market.map(own -> Set.of(own.id())).orElse(Set.of()));
     }
 
-    /** BATCH-17: uploads those of the function's files that the network lacks. The others are not even read. */
+    /** Why the order's limits are too low for a larger model's default price, unless an offer at the market is cheaper (SELL-09). */
+    Optional<UserError> shortfall(Optional<MarketClient> market) {
+        Amount price = defaultPrice(market);
+        if (price.equals(SellerPolicy.BASE_PRICE)
+                || market.stream()
+                        .flatMap(at -> providers(at).stream())
+                        .anyMatch(each -> !each.offer().price().covers(price))) {
+            return Optional.empty();
+        }
+        Amount cost = price.share(units, 1);
+        String asked = "the default price for this model is " + price + " ATN for a row or token, ";
+        return order.maxPrice()
+                .filter(limit -> !limit.covers(price))
+                .map(limit -> tooLow(asked + "and --max-price is " + limit, "raise it"))
+                .or(() -> order.budget()
+                        .filter(budget -> !budget.covers(cost))
+                        .map(budget -> tooLow(
+                                asked + "so the rows cost up to " + cost.briefUp() + " ATN, and --budget is " + budget,
+                                "raise it, or send fewer inputs")));
+    }
+
+    /** A job that names its providers may have a {@link #shortfall}, because they may ask less. */
+    private void requireStartable() {
+        Optional<MarketClient> market = existing();
+        if (market.isEmpty()) {
+            session.await(session.client().requireCurrentRules());
+        }
+        if (order.providers().isEmpty()) {
+            shortfall(market).ifPresent(refusal -> {
+                throw refusal;
+            });
+        }
+    }
+
+    private static UserError tooLow(String problem, String remedy) {
+        return new UserError("INSUFFICIENT_FUNDS", problem, remedy);
+    }
+
+    /**
+     * BATCH-17: uploads those of the function's files that the network lacks. The others are not even read. It first refuses
+     * a job that cannot start.
+     */
     void publish() {
+        requireStartable();
         LocalFunction local = work.function().orElseThrow();
         List<BlobRef> files = work.published() ? List.of() : local.function().blobs();
         List<BlobRef> missing = new ArrayList<>();

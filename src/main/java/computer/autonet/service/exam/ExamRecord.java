@@ -1,6 +1,5 @@
 package computer.autonet.service.exam;
 
-import computer.autonet.adapter.llm.RulingMethod;
 import computer.autonet.adapter.llm.RulingPrompt;
 import computer.autonet.base.Commitment;
 import computer.autonet.port.file.BoundedInput;
@@ -19,14 +18,12 @@ import java.util.Optional;
 public record ExamRecord(Path file, String candidate) {
     private static final int MAX_BYTES = 100;
 
-    /** A grade holds for one way of asking, and until the cases change. The URL may hold a secret, so only its hash is stored. */
-    public static ExamRecord ofUser(URI endpoint, String model, RulingMethod method) {
+    /** A grade holds until the prompts or the cases change. The URL may hold a secret, so only its hash is stored. */
+    public static ExamRecord ofUser(URI endpoint, String model) {
         Commitment name = tagged().with(endpoint.toString().replaceFirst("(/chat/completions)?/*$", ""))
                 .with(model);
         return named(
-                method == RulingMethod.REASONS
-                        ? name.with(RulingPrompt.edition())
-                        : name.with(method == RulingMethod.ONE_TOKEN ? 1 : 0),
+                name.with(RulingPrompt.edition()),
                 model + " at " + endpoint.getHost() + (endpoint.getPort() < 0 ? "" : ":" + endpoint.getPort()));
     }
 

@@ -23,10 +23,7 @@ import java.util.stream.Collectors;
 public final class JudgeExam {
     /** Failures of the model itself. In a trial it would give no ruling either. */
     private static final Set<JudgeException.Reason> NO_RULING = Set.of(
-            JudgeException.Reason.NO_RULING,
-            JudgeException.Reason.OTHER_FORM,
-            JudgeException.Reason.OUT_OF_TOKENS,
-            JudgeException.Reason.CANNOT_SEE);
+            JudgeException.Reason.OTHER_FORM, JudgeException.Reason.OUT_OF_TOKENS, JudgeException.Reason.CANNOT_SEE);
 
     private final List<ExamCase> cases;
 

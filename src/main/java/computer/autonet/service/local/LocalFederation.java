@@ -29,7 +29,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -118,7 +117,7 @@ public final class LocalFederation implements AutoCloseable {
     public Study study(StudySettings settings, Duration patience) {
         var study = new Study(settings, identities(members), 1, false, patience);
         StudyHistory history = StudyHistory.of(new WorkFolder(workFolder(0, study)));
-        return history.equals(StudyHistory.NONE) ? study : history.applyTo(study, Optional.empty());
+        return history.equals(StudyHistory.NONE) ? study : history.applyTo(study);
     }
 
     public GatewayApi gateway() {

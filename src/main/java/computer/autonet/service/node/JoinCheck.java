@@ -30,8 +30,7 @@ import scala.jdk.javaapi.CollectionConverters;
  * Compares a joining node's settings and database with those of the member that answers it (NODE-26).
  *
  * <p>Pekko calls a checker twice: on the member with the joiner's values, and then on the joiner with the member's values for the
- * same keys. The joiner decides, because Pekko would not tell it a member's reason, and because a member of an earlier release
- * returns its values but compares none of them.
+ * same keys. The joiner decides, because Pekko would not tell it a member's reason.
  */
 public final class JoinCheck extends JoinConfigCompatChecker {
     private static final Logger LOG = LoggerFactory.getLogger(JoinCheck.class);
@@ -47,7 +46,7 @@ public final class JoinCheck extends JoinConfigCompatChecker {
     /** Pekko gives a checker no actor system. It passes the joiner's own configuration object, and on a member a copy. */
     private static final Map<Config, Joiner> JOINERS = Collections.synchronizedMap(new IdentityHashMap<>());
 
-    private record Joiner(ActorSystem<?> system, JournalHeartbeats heartbeats, OwnIdentities identities) {}
+    private record Joiner(ActorSystem<?> system, JournalHeartbeats heartbeats) {}
 
     /** What the joiner's database shows of a member. */
     private enum Trace {
@@ -59,9 +58,9 @@ public final class JoinCheck extends JoinConfigCompatChecker {
     }
 
     /** Makes this system check the cluster that it joins. */
-    static void register(ActorSystem<?> system, JournalHeartbeats heartbeats, OwnIdentities identities) {
+    static void register(ActorSystem<?> system, JournalHeartbeats heartbeats) {
         Config config = system.settings().config();
-        JOINERS.put(config, new Joiner(system, heartbeats, identities));
+        JOINERS.put(config, new Joiner(system, heartbeats));
         Adapter.toClassic(system).registerOnTermination(() -> {
             JOINERS.remove(config);
         });
@@ -77,19 +76,21 @@ public final class JoinCheck extends JoinConfigCompatChecker {
     public ConfigValidation check(Config other, Config own) {
         Joiner joiner = JOINERS.get(own);
         if (joiner == null) {
-            // A joiner of an earlier release would not refuse this by itself.
-            return MemberSettings.isEmbedded(own) && !other.hasPath(RUN)
-                    ? new Invalid(sequence(List.of("an embedded journal cannot be shared")))
-                    : Valid$.MODULE$;
+            return Valid$.MODULE$;
         }
         Optional<UserError> refusal = MemberSettings.refusal(own, other);
         if (refusal.isPresent()) {
             return refuse(joiner, refusal.get());
         }
-        Optional<String> run = other.hasPath(RUN) ? Optional.of(other.getString(RUN)) : Optional.empty();
-        Trace trace = await(() -> run.map(id -> trace(joiner.heartbeats(), id))
-                .orElseGet(() ->
-                        joiner.identities().anotherNodeRuns().thenApply(runs -> runs ? Trace.ALIVE : Trace.STALE)));
+        if (!other.hasPath(RUN)) {
+            return refuse(
+                    joiner,
+                    new UserError(
+                            "SETTINGS_DIFFER",
+                            "the cluster runs a release before 0.6",
+                            "upgrade it to 0.6 first, or stop all its nodes and then upgrade them"));
+        }
+        Trace trace = await(() -> trace(joiner.heartbeats(), other.getString(RUN)));
         if (trace == Trace.NONE) {
             return refuse(
                     joiner,

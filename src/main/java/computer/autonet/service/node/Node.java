@@ -287,7 +287,7 @@ public final class Node implements AutoCloseable {
                             .toList());
             Ed25519Key own = NodeStorage.key(keys);
             OwnIdentities identities = OwnIdentities.claim(config, system, keys);
-            JoinCheck.register(system, journal.heartbeats(), identities);
+            JoinCheck.register(system, journal.heartbeats());
             FormationRule.Standing standing = journal.standing(restored.isPresent());
             Supplier<List<String>> strangers = Joining.start(system, seeds, standing);
             NodeStorage storage = NodeStorage.open(config, files.data(), own, system);

@@ -84,11 +84,6 @@ final class OwnIdentities {
         }));
     }
 
-    /** Whether a node of any release has recently renewed its identities in this node's database. */
-    CompletionStage<Boolean> anotherNodeRuns() {
-        return leases.map(IdentityLeases::hasOtherHolders).orElse(CompletableFuture.completedFuture(false));
-    }
-
     boolean has(Identity identity) {
         return names.containsKey(identity.address());
     }

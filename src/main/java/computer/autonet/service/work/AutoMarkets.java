@@ -91,9 +91,8 @@ public final class AutoMarkets implements AutoCloseable {
 
     /** Empty without a court (SELL-01). */
     public static Optional<SellerPolicy> policy(Optional<ProcessId> court, String minPrice) {
-        boolean auto = minPrice.equals(SellerPolicy.AUTO_PRICE);
-        if (auto || minPrice.equals(SellerPolicy.FULL_PRICE)) {
-            return court.map(id -> new SellerPolicy(id, Optional.empty(), auto));
+        if (minPrice.equals(SellerPolicy.AUTO_PRICE)) {
+            return court.map(id -> new SellerPolicy(id, Optional.empty()));
         }
         Amount price = Parse.amount(minPrice);
         if (price.isZero() || !Amount.ofTokens(1_000_000).covers(price)) {

@@ -86,7 +86,6 @@ final class AutoSeller implements AutoCloseable {
     private long nextResumeMillis;
 
     private boolean contended;
-    private boolean fullPriceWaits;
     private long nextReviewMillis;
     private long nextSearchMillis;
     private long pausedUntilMillis;
@@ -139,7 +138,6 @@ final class AutoSeller implements AutoCloseable {
             limitUploads(now);
             served.forEach(this::review);
             contended = false;
-            fullPriceWaits = false;
         } else if (!stopped && (isBusy() || now < nextSearchMillis)) {
             // A machine with work need not hurry to find more.
             return;
@@ -155,10 +153,10 @@ final class AutoSeller implements AutoCloseable {
             List<Listed> funded = directory.funded(skipped);
             nextSearchMillis = now + PAUSE_PER_SEARCH * (client.timer().millis() - began);
             funded.stream()
-                    .sorted(Comparator.comparing((Listed listed) -> policy.isDiscounted(listed.terms()))
-                            .thenComparing(
-                                    listed -> policy.budget(listed.state(), now).orElse(Amount.ZERO),
-                                    Comparator.reverseOrder()))
+                    .sorted(Comparator.comparing(
+                            (Listed listed) ->
+                                    policy.budget(listed.state(), now).orElse(Amount.ZERO),
+                            Comparator.reverseOrder()))
                     .forEach(this::consider);
         }
         // A provider may have been starting when the stop came.
@@ -218,29 +216,17 @@ final class AutoSeller implements AutoCloseable {
         if (!pays) {
             say("skips", id, "its budget is too small at this --min-price");
         } else if (served.size() >= MAX_MARKETS) {
-            markWaiting(listed);
+            contended = true;
             say("skips", id, "this machine is serving " + MAX_MARKETS + " other markets");
         } else if (listed.state().providers().containsKey(address)) {
             join(listed, stake);
         } else if (!stakes.ifGranted(id, key, stake, () -> join(listed, stake))) {
-            markWaiting(listed);
+            contended = true;
             say(
                     "skips",
                     id,
                     "--max-stake or the balance leaves no " + stake.briefUp() + " ATN beside the stake for training");
         }
-    }
-
-    private void markWaiting(Listed listed) {
-        contended = true;
-        fullPriceWaits |= !policy.isDiscounted(listed.terms());
-    }
-
-    private boolean isOutbid(ServedMarket market) {
-        return market.givesWay()
-                && (fullPriceWaits
-                        || served.values().stream()
-                                .anyMatch(other -> other.hasPaidLately() && !policy.isDiscounted(other.terms())));
     }
 
     /** The model is loaded before anything is staked, so a broken function costs only time. */
@@ -252,17 +238,12 @@ final class AutoSeller implements AutoCloseable {
             listed.confirmTerms();
             lease = models.open(market);
             Amount price = policy.price(listed.terms(), DefaultPrice.at(market));
-            // A discount saves nothing on the smallest models and on programs.
-            boolean givesWay = policy.givesWay(listed.terms())
-                    && !DefaultPrice.withoutDiscount(market).equals(SellerPolicy.BASE_PRICE);
             var listing = new InferenceProvider.Listing(price, stake, CAPACITY, 0);
             provider = new InferenceProvider(
                     market, key, listing, lease.models(), executor, line -> print("in", market.id(), line));
             provider.start();
             nextResumeMillis = 0;
-            served.put(
-                    market.id(),
-                    new ServedMarket(market, listed.state(), address, provider, lease, givesWay, nowMillis()));
+            served.put(market.id(), new ServedMarket(market, listed.state(), address, provider, lease, nowMillis()));
             hold(market.id()).said = "";
         } catch (RuntimeException | LinkageError e) {
             if (provider != null) {
@@ -273,7 +254,7 @@ final class AutoSeller implements AutoCloseable {
                 lease.close();
             }
             if (lease == null && e instanceof RefusedException refused && refused.is(Code.FULL)) {
-                markWaiting(listed);
+                contended = true;
             } else {
                 backOff(market.id());
             }
@@ -284,7 +265,7 @@ final class AutoSeller implements AutoCloseable {
     private void review(ProcessId id, ServedMarket market) {
         Optional<ServedMarket.Ending> ending;
         try {
-            ending = market.review(contended, isOutbid(market), nowMillis());
+            ending = market.review(contended, nowMillis());
         } catch (UnreachableException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -297,7 +278,6 @@ final class AutoSeller implements AutoCloseable {
             switch (ending.get()) {
                 case OVER, IDLE -> hold(id).idleTab = market.newestTab();
                 case DISPLACED -> hold(id).untilMillis = nowMillis() + PAUSE_MILLIS;
-                case OUTBID -> hold(id).untilMillis = nowMillis() + 4 * PAUSE_MILLIS;
                 case MISSED -> hold(id).untilMillis = nowMillis() + 60 * PAUSE_MILLIS;
             }
         }

@@ -9,7 +9,6 @@ import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTab;
-import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.ProviderHistory;
 import computer.autonet.protocol.market.ProviderStatus;
 import java.util.Optional;
@@ -36,7 +35,6 @@ final class ServedMarket implements AutoCloseable {
         OVER("its job is over"),
         IDLE("it has no work for this machine"),
         DISPLACED("another market is waiting"),
-        OUTBID("it has a discount, and another market pays the full price"),
         MISSED("this machine has missed " + MAX_MISSES + " deadlines");
 
         final String reason;
@@ -51,8 +49,6 @@ final class ServedMarket implements AutoCloseable {
     private final InferenceProvider provider;
     private final ModelPool.Lease models;
     private final long joinedMillis;
-    private final MarketTerms terms;
-    private final boolean givesWay;
 
     private long activeMillis;
     private long fundedMillis;
@@ -70,15 +66,12 @@ final class ServedMarket implements AutoCloseable {
             Hash address,
             InferenceProvider provider,
             ModelPool.Lease models,
-            boolean givesWay,
             long nowMillis) {
-        this.givesWay = givesWay;
         this.market = market;
         this.address = address;
         this.provider = provider;
         this.models = models;
         this.joinedMillis = nowMillis;
-        this.terms = before.terms().orElseThrow();
         this.activeMillis = nowMillis;
         this.fundedMillis = nowMillis;
         this.newestTab = newestTab(before, nowMillis);
@@ -94,23 +87,9 @@ final class ServedMarket implements AutoCloseable {
         return tabs.isEmpty() ? 0 : tabs.lastKey();
     }
 
-    MarketTerms terms() {
-        return terms;
-    }
-
-    /** Whether the seller leaves it early for a market that pays the full price (SELL-09). */
-    boolean givesWay() {
-        return givesWay;
-    }
-
     /** Whether the last review found requests pending. */
     boolean isBusy() {
         return busy;
-    }
-
-    /** Whether it has paid for an answer, and still had work at the last review. */
-    boolean hasPaidLately() {
-        return activeMillis == readMillis && history.answered() > earlier.answered();
     }
 
     /** The newest tab that this provider has been available to. */
@@ -122,12 +101,8 @@ final class ServedMarket implements AutoCloseable {
      * Renews the offer, or says why it is time to leave (SELL-05).
      *
      * @param contended whether another market waits for a place
-     * @param outbid whether this market has a discount, and one without it waits or has work (SELL-09)
      */
-    Optional<Ending> review(boolean contended, boolean outbid, long nowMillis) {
-        if (outbid && nowMillis - joinedMillis >= YIELD_MILLIS) {
-            return Optional.of(Ending.OUTBID);
-        }
+    Optional<Ending> review(boolean contended, long nowMillis) {
         if (busy && !contended && nowMillis - readMillis < BUSY_READ_MILLIS && provider.isWorkingNormally()) {
             fundedMillis = nowMillis;
             return Optional.empty();

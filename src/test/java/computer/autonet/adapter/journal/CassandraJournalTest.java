@@ -8,12 +8,9 @@ import com.datastax.oss.driver.api.core.DefaultProtocolVersion;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.cassandra.JournalSession;
 import computer.autonet.base.Bytes;
-import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TestCassandra;
-import computer.autonet.testkit.TestSystems;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,8 +25,6 @@ import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.persistence.cassandra.query.javadsl.CassandraReadJournal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -162,27 +157,10 @@ class CassandraJournalTest extends JournalBehaviour {
     }
 
     @Test
-    void jrn24TheIndexIsUnusedBesideAnEarlierReleaseAndThenBuiltFromItsLogs() throws Exception {
+    void jrn24AMissingIndexIsBuiltFromTheLogs() throws Exception {
         Bytes before = cursor();
-        ActorSystem<Void> earlier = TestSystems.typed(
-                Behaviors.empty(),
-                "earlier",
-                ConfigFactory.parseString(
-                                "pekko { actor.provider = cluster, remote.artery.canonical { hostname = 127.0.0.1, port = 0 } }")
-                        .withFallback(settings()));
-        try {
-            Cluster cluster = Cluster.get(earlier);
-            cluster.join(cluster.selfAddress());
-            Patience.await(
-                    "a member without the role",
-                    60,
-                    () -> cluster.state().members().nonEmpty());
-            assertThat(get(indexAt(earlier, InstantSource.system()).cursor())).isEqualTo(Bytes.EMPTY);
-            session().execute("INSERT INTO journal_behaviour.all_persistence_ids (persistence_id) VALUES ('fig|old')");
-        } finally {
-            earlier.terminate();
-            get(earlier.getWhenTerminated());
-        }
+        session().execute("DELETE FROM journal_behaviour.logs WHERE kind = '|' AND shard = 0 AND id = 'origin'");
+        session().execute("INSERT INTO journal_behaviour.all_persistence_ids (persistence_id) VALUES ('fig|old')");
         cursor();
         assertThat(get(index().grownSince(before))).isEmpty();
         assertThat(ids(index().named("fig", ""))).containsExactly("fig|old");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Scores a real language model on factual disputes. Each is told in two ways, of which one makes yes right and the other no. Give
- * {@code -Dautonet.judge.endpoint=URL -Dautonet.judge.model=NAME}, and optionally a {@link RulingMethod} as {@code -Dautonet.judge.method}.
+ * {@code -Dautonet.judge.endpoint=URL -Dautonet.judge.model=NAME}.
  */
 @EnabledIfSystemProperty(
         named = "autonet.judge.endpoint",
@@ -99,8 +99,7 @@ class LiveJudgeTest {
                 System.getProperty("autonet.judge.model", "small"),
                 Optional.empty(),
                 Duration.ofMinutes(10));
-        var method = RulingMethod.valueOf(System.getProperty("autonet.judge.method", "REASONS"));
-        var judge = new ChatJudge(List.of(endpoint), method, System.out::println);
+        var judge = new ChatJudge(List.of(endpoint), System.out::println);
         judge.check();
         examine(judge);
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Judges against a real uvicorn, and against llama.cpp's server with a model that counts '@' for ruling 1 and '#' for ruling 2. */
+/** Judges against a real uvicorn, and against llama.cpp's server with a model that counts '@' for yes and '#' for no. */
 @Tag("models")
 class RealServersTest {
     private static final Path TOOLS = Path.of(System.getProperty("user.home"), ".cache/autonet/llm-servers");
@@ -77,9 +77,9 @@ class RealServersTest {
                 Duration.ofMinutes(2));
     }
 
-    private ChatEndpoint llama(String answers) throws Exception {
+    private ChatEndpoint llama() throws Exception {
         String model = folder.resolve("tiny.gguf").toString();
-        Process writer = new ProcessBuilder(PYTHON.toString(), "src/test/resources/llm/tiny_model.py", model, answers)
+        Process writer = new ProcessBuilder(PYTHON.toString(), "src/test/resources/llm/tiny_model.py", model, "yn")
                 .redirectErrorStream(true)
                 .start();
         String said = new String(writer.getInputStream().readAllBytes(), UTF_8);
@@ -113,7 +113,7 @@ class RealServersTest {
 
     @Test
     void trial09LlamaCppJudgesUnderItsFileNameAndBeyondItsContext() throws Exception {
-        var judge = new ChatJudge(List.of(llama("12")), RulingMethod.ONE_TOKEN, notices::add);
+        var judge = new ChatJudge(List.of(llama()), notices::add);
         judge.check();
         assertThat(notices).anyMatch(notice -> notice.contains("tiny.gguf"));
         assertThat(judge.judge(brief("@".repeat(50))).choice()).isEqualTo(1);
@@ -131,7 +131,7 @@ class RealServersTest {
 
     @Test
     void trial15LlamaCppWithoutAVisionModelCannotSee() throws Exception {
-        var judge = new ChatJudge(List.of(llama("12")), RulingMethod.ONE_TOKEN, notices::add);
+        var judge = new ChatJudge(List.of(llama()), notices::add);
         assertThatThrownBy(() -> judge.judge(brief("@".repeat(50)), square("png", Pictures.RED)))
                 .hasMessageStartingWith("CANNOT_SEE")
                 .hasMessageContaining("image input is not supported");
@@ -155,17 +155,15 @@ class RealServersTest {
         List<EvidenceImage> images = new ArrayList<>(square("png", Pictures.RED));
         images.addAll(square("jpeg", Pictures.BLUE));
         try (var endpoint = new VisionEndpoint(VisionEndpoint.Sight.SEES)) {
-            for (RulingMethod method : RulingMethod.values()) {
-                new ChatJudge(List.of(endpoint.as("eye")), method).judge(brief("(image 1)", "(image 2)"), images);
-            }
+            new ChatJudge(endpoint.as("eye")).judge(brief("(image 1)", "(image 2)"), images);
             Path requests = Files.writeString(folder.resolve("requests.json"), endpoint.requests.toString());
             assertThat(Subprocess.output(
                             List.of(python.toString(), "src/test/openai/check_requests.py", requests.toString())))
-                    .isEqualToIgnoringNewLines("18 requests with 20 images are valid");
+                    .isEqualToIgnoringNewLines("5 requests with 6 images are valid");
         }
     }
 
-    /** A real vision model. It is too small for its rulings to be asserted; they are printed. */
+    /** A real vision model. It is too small for its rulings to be asserted. */
     @Test
     void trial15SmolVlmPassesTheProbeAndTakesATrialsImages() throws Exception {
         String model = System.getProperty("autonet.vision-model", "HuggingFaceTB/SmolVLM-256M-Instruct");
@@ -173,22 +171,7 @@ class RealServersTest {
                 serve(PythonPeer.interpreter().toString(), "src/test/resources/llm/model_server.py", model);
         VisionProbe.check(endpoint);
         var brief = new Brief("Is the logo red?", "", List.of("The logo: (image 1)"), List.of("yes", "no"));
-        for (int rgb : List.of(Pictures.RED, Pictures.BLUE)) {
-            var judgement = new LogOdds().ask(endpoint, brief, square("png", rgb));
-            assertThat(new String(judgement.transcript(), UTF_8)).contains("sha256:");
-            System.out.printf("%s on a logo of colour %06x: ruling %d%n", model, rgb, judgement.choice());
-        }
-    }
-
-    @Test
-    void trial10AModelThatStartsWithoutANumberJudgesOnlyBySchema() throws Exception {
-        List<ChatEndpoint> endpoint = List.of(llama("{}"));
-        assertThatThrownBy(new ChatJudge(endpoint, RulingMethod.ONE_TOKEN)::check)
-                .hasMessageContainingAll("NO_RULING", "--without-probabilities");
-        assertThat(new ChatJudge(endpoint, RulingMethod.BOTH_ORDERS)
-                        .judge(brief("anything"))
-                        .choice())
-                .as("the same number in both orders")
-                .isZero();
+        var judgement = new ReasonFirst(false).ask(endpoint, brief, square("png", Pictures.RED));
+        assertThat(new String(judgement.transcript(), UTF_8)).contains("sha256:");
     }
 }

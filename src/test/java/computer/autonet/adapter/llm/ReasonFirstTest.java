@@ -6,37 +6,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.net.httpserver.HttpServer;
 import computer.autonet.base.Hash;
 import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.Judge.Brief;
 import computer.autonet.port.llm.Judge.Judgement;
-import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeTranscript;
-import computer.autonet.support.net.Egress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,12 +43,10 @@ class ReasonFirstTest {
     private String onCase = "";
     private volatile Predicate<JsonNode> neverAnswered = request -> false;
     private volatile BiConsumer<JsonNode, ObjectNode> changeAnswer = (request, answer) -> {};
-    private volatile Instant now = Instant.EPOCH;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private HttpServer server;
     private ChatJudge judge;
 
-    /** Asked for probabilities, the model favours 2 if Bob is said to have won. */
     @BeforeEach
     void listen() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -71,11 +60,6 @@ class ReasonFirstTest {
             ObjectNode choice = answer.putArray("choices").addObject();
             choice.putObject("message")
                     .put("content", request.toString().contains("parcel") ? onTrialQuestion : onCase);
-            double second = request.toString().contains("Bob did.") ? 0.9 : 0.5;
-            var top =
-                    choice.putObject("logprobs").putArray("content").addObject().putArray("top_logprobs");
-            top.addObject().put("token", "1").put("logprob", Math.log(1 - second));
-            top.addObject().put("token", "2").put("logprob", Math.log(second));
             changeAnswer.accept(request, answer);
             byte[] body = JSON.writeValueAsBytes(answer);
             exchange.sendResponseHeaders(200, body.length);
@@ -84,22 +68,12 @@ class ReasonFirstTest {
         });
         server.setExecutor(threads);
         server.start();
-        judge = judge(Duration.ofMinutes(1));
+        judge = new ChatJudge(List.of(endpoint()), notices::add);
     }
 
-    private ChatJudge judge(Duration patience) {
-        return judge(patience, Long.MAX_VALUE);
-    }
-
-    private ChatJudge judge(Duration patience, long tokensPerDay) {
-        return new ChatJudge(List.of(endpoint(patience, tokensPerDay)), RulingMethod.REASONS, notices::add);
-    }
-
-    private ChatEndpoint endpoint(Duration patience, long tokensPerDay) {
+    private ChatEndpoint endpoint() {
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/v1");
-        var transport = new ChatTransport(
-                url, Optional.empty(), patience, Egress.SYSTEM, InstantSource.system(), Thread::sleep);
-        return new ChatEndpoint(transport, "small", new DailyTokens(tokensPerDay, () -> now));
+        return new ChatEndpoint(url, "small", Optional.empty(), Duration.ofMinutes(1));
     }
 
     @AfterEach
@@ -120,7 +94,7 @@ class ReasonFirstTest {
         assertThat(transcript.reason()).isEqualTo("Bob source: a/b [2J");
         assertThat(transcript.source()).isEmpty();
         assertThat(Hash.digest(transcript.asked())).isEqualTo(judgement.prompt());
-        assertThat(asked.get(1)
+        assertThat(asked.get(0)
                         .at("/response_format/json_schema/schema/properties")
                         .fieldNames())
                 .toIterable()
@@ -152,11 +126,10 @@ class ReasonFirstTest {
     }
 
     @Test
-    void trial18EvidenceThatDistractsTheModelForcesNoWeakerMethod() {
+    void trial18EvidenceThatDistractsTheModelGivesTheVoteZero() {
         onCase = "2";
 
         assertThat(judge.judge(BRIEF).choice()).isZero();
-        assertThat(asked).noneMatch(request -> request.has("logprobs"));
     }
 
     @ParameterizedTest
@@ -171,7 +144,6 @@ class ReasonFirstTest {
         assertThat(judgement.choice()).isZero();
         assertThat(JudgeTranscript.parse(judgement.transcript()).orElseThrow().answered())
                 .contains("<think>Hm");
-        assertThat(asked).noneMatch(request -> request.has("logprobs"));
     }
 
     @Test
@@ -185,7 +157,7 @@ class ReasonFirstTest {
     @Test
     void trial11ImagesThatLeaveNoRoomForAReasonAreAnError() {
         changeAnswer = (request, answer) -> end(answer, "<think>Hm", "length", 5);
-        ChatEndpoint endpoint = endpoint(Duration.ofMinutes(1), Long.MAX_VALUE);
+        ChatEndpoint endpoint = endpoint();
         List<EvidenceImage> images = List.of(VisionProbe.picture(0xFFFFFF, 32));
 
         assertThatThrownBy(() -> new ReasonFirst(false).ask(endpoint, ChatJudge.TRIAL_QUESTION, images))
@@ -217,155 +189,29 @@ class ReasonFirstTest {
     }
 
     @Test
-    void trial11AVoteThatIsNearlyDueDoesNotWaitForTheTrialQuestion() {
+    void trial10ALateReasonEndsThatCaseAloneBeforeTheVoteIsDue() {
         onCase = "{\"reason\": \"He says so.\", \"ruling\": \"Bob\"}";
-        neverAnswered = request -> !request.has("logprobs");
+        neverAnswered = request -> true;
 
-        Judgement hurried = judge.judge(BRIEF, List.of(), Duration.ofSeconds(1));
+        assertThatThrownBy(() -> judge.judge(BRIEF, List.of(), Duration.ofMillis(600)))
+                .hasMessageStartingWith("TOO_SLOW");
+
         neverAnswered = request -> false;
-
-        assertThat(hurried.choice()).isEqualTo(2);
-        assertThat(notices).singleElement().asString().contains("on a case by one token");
-        assertThat(givesReason(BRIEF)).isTrue();
+        assertThat(judge.judge(BRIEF, List.of(), Duration.ofMinutes(1)).choice())
+                .isEqualTo(2);
     }
 
     @Test
-    void trial11ATrialQuestionThatFailsAfterAConcurrentOneHasPassedChangesNothing() throws InterruptedException {
-        onCase = "{\"reason\": \"He says so.\", \"ruling\": \"Bob\"}";
-        var waiting = new CountDownLatch(1);
-        var judged = new CountDownLatch(1);
-        changeAnswer = (request, answer) -> {
-            if (waiting.getCount() > 0) {
-                waiting.countDown();
-                Uninterruptibles.awaitUninterruptibly(judged);
-                end(answer, "1", "stop", 1);
-            }
-        };
-
-        var checked = CompletableFuture.runAsync(judge::check, threads);
-        waiting.await();
-        judge.judge(BRIEF);
-        judged.countDown();
-        checked.join();
-
-        assertThat(givesReason(BRIEF)).isTrue();
-        assertThat(notices).noneMatch(notice -> notice.contains("one token"));
-    }
-
-    @Test
-    void trial11AnEndpointThatGivesOnlyOneTokenKeepsServingWithAWarning() {
+    void trial11AnEndpointThatGivesNoReasonFailsTheTestQuestion() {
         onTrialQuestion = "1";
 
-        Judgement judgement = judge.judge(BRIEF);
-        judge.judge(BRIEF);
-
-        assertThat(judgement.choice()).isEqualTo(2);
-        assertThat(JudgeTranscript.parse(judgement.transcript())).isEmpty();
-        assertThat(notices).singleElement().asString().contains("gives no reasons");
-    }
-
-    @Test
-    void trial11ALateReasonIsReplacedByOneTokenInThatCaseAlone() {
-        judge.check();
-        notices.clear();
-        onCase = "{\"reason\": \"He says so.\", \"ruling\": \"Bob\"}";
-        neverAnswered = request -> !request.has("logprobs");
-
-        Judgement hurried = judge.judge(BRIEF, List.of(), Duration.ofSeconds(1));
-        neverAnswered = request -> false;
-
-        assertThat(hurried.choice()).isEqualTo(2);
-        assertThat(JudgeTranscript.parse(hurried.transcript())).isEmpty();
-        assertThat(notices).singleElement().asString().contains("by one token", "--patience");
-        assertThat(JudgeTranscript.parse(judge.judge(BRIEF).transcript())).isPresent();
-    }
-
-    @Test
-    void trial11AfterHalfOfADaysTokensOnlyLongCasesGetAReason() {
-        judge = judge(Duration.ofMinutes(1), 10 * tokensForTwoReasons());
-        var longCase = new Brief("Who won?", "", List.of("Bob did. ".repeat(250)), BRIEF.rulings());
-
-        List<Boolean> reasoned =
-                Stream.generate(() -> givesReason(BRIEF)).limit(12).toList();
-
-        assertThat(reasoned).startsWith(true, true, true).endsWith(false, false);
-        assertThat(notices).isNotEmpty().allMatch(notice -> notice.contains("--tokens-per-day"));
-        assertThat(givesReason(longCase)).isTrue();
-        now = now.plus(Duration.ofDays(1));
-        assertThat(givesReason(BRIEF)).isTrue();
-    }
-
-    @Test
-    void trial11AReasonThatTheBudgetCannotCoverIsReplacedByOneTokenUntilTheNextDay() {
-        judge = judge(Duration.ofMinutes(1), tokensForTwoReasons() * 9 / 10);
-
-        assertThat(givesReason(BRIEF)).isFalse();
-        now = now.plus(Duration.ofDays(1));
-        assertThat(givesReason(BRIEF)).isTrue();
-    }
-
-    @Test
-    void trial11ABudgetThatCoversNoReasonStillLetsAJudgeStartAndVote() {
-        judge = judge(Duration.ofMinutes(1), tokensForTwoReasons() * 2 / 5);
-
-        judge.check();
-        now = now.plus(Duration.ofDays(1));
-
-        assertThat(notices).anyMatch(notice -> notice.matches(".*gives no reasons.*--tokens-per-day"));
-        assertThat(givesReason(BRIEF)).isFalse();
+        assertThatThrownBy(judge::check).hasMessageContainingAll("OTHER_FORM", "a reason and a ruling");
     }
 
     private boolean givesReason(Brief brief) {
         Judgement judgement = judge.judge(brief);
         assertThat(judgement.choice()).isEqualTo(2);
         return JudgeTranscript.parse(judgement.transcript()).isPresent();
-    }
-
-    /** The estimate for the trial question and one case, with which the budget counts at this endpoint. */
-    private long tokensForTwoReasons() {
-        onCase = "{\"reason\": \"He says so.\", \"ruling\": \"Bob\"}";
-        judge.judge(BRIEF);
-        long tokens = asked.stream()
-                .mapToLong(request -> request.toString().length() / 4)
-                .sum();
-        asked.clear();
-        return tokens;
-    }
-
-    @Test
-    @Tag("faults")
-    void trial11AnEndpointThatIsTooSlowForAnyReasonIsAskedForOneOnlyOnce() {
-        judge = judge(Duration.ofSeconds(3));
-        neverAnswered = request -> !request.has("logprobs");
-
-        assertThat(judge.judge(BRIEF).choice()).isEqualTo(2);
-        asked.clear();
-
-        assertThat(judge.judge(BRIEF).choice()).isEqualTo(2);
-        assertThat(asked).allMatch(request -> request.has("logprobs"));
-        assertThat(notices).singleElement().asString().contains("gives no reasons", "--patience");
-    }
-
-    @Test
-    void trial11AModelWithoutProbabilitiesMayTakeLongerForItsReason() {
-        var tokenAsked = new CountDownLatch(1);
-        Thread caller = Thread.currentThread();
-
-        String answer = new TimelyReasons(Duration.ZERO)
-                .ask(
-                        () -> {
-                            if (!Thread.currentThread().equals(caller)) {
-                                Uninterruptibles.awaitUninterruptibly(tokenAsked);
-                            }
-                            return "reason";
-                        },
-                        () -> {
-                            tokenAsked.countDown();
-                            throw new JudgeException(JudgeException.Reason.NO_PROBABILITIES, "none", "none");
-                        });
-
-        assertThat(answer).isEqualTo("reason");
-        assertThat(tokenAsked.getCount()).isZero();
     }
 
     @Test

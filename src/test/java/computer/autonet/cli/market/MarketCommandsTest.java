@@ -26,7 +26,6 @@ import computer.autonet.engine.batch.PieceFormat;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.market.PublishedModels;
-import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.Evaluators;
@@ -38,7 +37,6 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Mandate;
 import computer.autonet.protocol.account.Right;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.program.ProgramState;
@@ -154,44 +152,17 @@ class MarketCommandsTest {
 
     @Test
     @Tag("integration")
-    void sell10AMarketForALargerModelKeepsTheBasePriceUnlessItsFounderChoosesTheFullOne() throws Exception {
+    void sell07TheDefaultPriceAtAProjectsMarketFollowsItsModel() throws Exception {
         try (TestMarket network = penguins()) {
             var terminal = new MarketTerminal(folder, network.node());
             String create = "market create --as rival --court "
                     + network.local().market().terms().court() + " --project ";
             ProcessId large = projectOf(network, SizedModels.encoder(12, 768).manifest());
 
-            Shell.Ran plain = terminal.run(create + large);
-            assertThat(plain.err()).contains("with --full-price they get 0.000079");
-            MarketClient cheap = market(network, plain.json());
-            assertThat(DefaultPrice.at(cheap)).hasToString("0.00001");
-            assertThat(new SellerPolicy(cheap.terms().court(), Optional.empty()).givesWay(cheap.terms()))
-                    .as("a job at a project's market would fail if its providers left for better pay")
-                    .isFalse();
-            assertThat(DefaultPrice.at(market(network, terminal.ok(create + large + " --full-price"))))
+            assertThat(DefaultPrice.at(market(network, terminal.ok(create + large))))
                     .hasToString("0.000079");
-            MarketTerms like = cheap.terms();
-            var ofRelease05 = new MarketTerms(
-                    large,
-                    like.court(),
-                    0,
-                    like.beneficiary(),
-                    Optional.empty(),
-                    like.minStake(),
-                    like.answerMillis(),
-                    like.windowMillis(),
-                    Optional.empty(),
-                    false,
-                    List.of(),
-                    Optional.empty());
-            assertThat(DefaultPrice.at(MarketClient.create(network.client(), LocalMarket.key("rival"), ofRelease05)))
-                    .as("a Java program that knows no economy")
+            assertThat(DefaultPrice.at(market(network, terminal.ok(create + network.project()))))
                     .hasToString("0.00001");
-            assertThat(market(network, terminal.ok(create + network.project()))
-                            .terms()
-                            .hasDiscount())
-                    .as("a small model's market pays the full price, and must not be served last")
-                    .isFalse();
         }
     }
 
@@ -277,7 +248,7 @@ class MarketCommandsTest {
 
             Shell.Ran whole = terminal.run(infer + " --budget 0.215");
             assertThat(whole.json().get("predictions")).hasSize(1_100);
-            assertThat(named(whole, "are kept in ")).doesNotExist();
+            assertThat(folder.resolve("jobs")).isEmptyDirectory();
             assertThat(terminal.run(infer + " --budget 1").err()).contains("your open tab has 0.105");
 
             Path out = Files.writeString(folder.resolve("p.csv"), "old");
@@ -347,7 +318,7 @@ class MarketCommandsTest {
         try (var session = new Session(network.node().api(), Shell.NOWHERE, Duration.ofMinutes(1), () -> {});
                 var rows = new RowSpool()) {
             rows.add(new BatchRow(Bytes.EMPTY, 1, 0, Bytes.EMPTY));
-            new BatchPurchase(session, order, line -> {}).buy(work, rows, results -> {});
+            new BatchPurchase(session, order, line -> {}).buyRows(work, rows, results -> {});
         }
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
-import computer.autonet.adapter.llm.RulingMethod;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
@@ -319,15 +318,15 @@ class JudgeCommandTest {
                 assertThat(out.toString()).contains("\"result\":\"failed\",\"cases\":48,\"right\":24,\"chance\":24.0");
                 assertThat(warnings.get()).contains("has failed the exam");
             } finally {
-                Files.deleteIfExists(ExamRecord.ofUser(blind.address(), "examined", RulingMethod.REASONS)
-                        .file());
+                Files.deleteIfExists(
+                        ExamRecord.ofUser(blind.address(), "examined").file());
             }
         }
     }
 
     private static HttpServer endpoint() throws IOException {
         byte[] answer = """
-            {"model": "small", "choices": [{"logprobs": {"content": [{"top_logprobs": [{"token": "1", "logprob": 0}]}]}}]}
+            {"model": "small", "choices": [{"message": {"content": "{\\"reason\\": \\"It came.\\", \\"ruling\\": \\"yes\\"}"}}]}
             """.getBytes(StandardCharsets.UTF_8);
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/v1", exchange -> {

@@ -241,7 +241,7 @@ class ProjectCommandsTest extends AtAShell {
     }
 
     @Test
-    void projectsArePagedNewestFirstAlsoOnAGatewayWithoutAnIndex() {
+    void projectsArePagedNewestFirst() {
         List<String> newestFirst = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             newestFirst.add(0, project());

@@ -137,9 +137,14 @@ class FederationMemberTest {
             return new MemberRecords(store, node.keys.get(index), study);
         }
 
-        void restartWith(Optional<StudyProtocol> requested) {
-            study = StudyHistory.of(store).applyTo(node.study, requested);
+        /** With protocol 1, it stands for a member of the release that had no other. */
+        void restartWith(StudyProtocol protocol) {
+            study = new StudyHistory(false, protocol).applyTo(node.study);
             restart();
+        }
+
+        void restartFromItsFolder() {
+            restartWith(StudyHistory.of(store).protocol());
         }
 
         long count(Class<?> type) {
@@ -388,11 +393,11 @@ class FederationMemberTest {
     @EnumSource(StudyProtocol.class)
     void fed18AFinishedStudyHasNoSecretAndKeepsItsProtocolAndTotals(StudyProtocol protocol)
             throws InterruptedException {
-        members.forEach(member -> member.restartWith(Optional.of(protocol)));
+        members.forEach(member -> member.restartWith(protocol));
         settle();
         Runner member = members.get(0);
         member.sent.clear();
-        member.restartWith(Optional.empty());
+        member.restartFromItsFolder();
         settle();
         assertExactTotals(members);
         assertThat(member.sent).isEmpty();
@@ -414,7 +419,7 @@ class FederationMemberTest {
 
     @Test
     void fed19AFolderOfTheFirstReleaseContinuesInTheMiddleOfASum() throws InterruptedException {
-        members.forEach(member -> member.restartWith(Optional.of(StudyProtocol.V1)));
+        members.forEach(member -> member.restartWith(StudyProtocol.V1));
         settleAfter(1);
         Runner member = members.get(0);
         member.run();
@@ -422,9 +427,8 @@ class FederationMemberTest {
         member.store.save("deal-1", member.records().deal(1).orElseThrow());
         List.of("secret-sealed", "deal-1-sealed", "protocol").forEach(member.store::remove);
 
-        assertThatThrownBy(() -> member.restartWith(Optional.of(StudyProtocol.V2)))
-                .hasMessageContaining("begun with protocol 1");
-        member.restartWith(Optional.empty());
+        assertThat(StudyHistory.of(member.store)).isEqualTo(new StudyHistory(true, StudyProtocol.V1));
+        member.restartFromItsFolder();
         member.run();
         assertThat(member.store.records).doesNotContainKey("secret");
         settle();
@@ -433,16 +437,16 @@ class FederationMemberTest {
     }
 
     @Test
-    void fed19NoSumOfAnOlderProtocolStartsUntilEveryMemberConsents() throws InterruptedException {
-        members.subList(1, 5).forEach(member -> member.restartWith(Optional.of(StudyProtocol.V1)));
+    void fed19NoSumStartsUntilMembersOfAnOlderProtocolHaveUpgraded() throws InterruptedException {
+        members.subList(1, 5).forEach(member -> member.restartWith(StudyProtocol.V1));
         settle();
-        assertThat(members.get(0).failure())
-                .startsWith("STUDY_DIFFERS")
-                .contains("consent to it with --study-protocol 1");
-        assertThat(members.get(1).status).contains("you use the older protocol 1");
+        assertThat(members.get(0).failure()).startsWith("STUDY_DIFFERS").contains("have them upgrade");
         assertThat(members).allMatch(member -> member.contributed.isEmpty());
 
-        members.get(0).restartWith(Optional.of(StudyProtocol.V1));
+        members.forEach(Runner::restartFromItsFolder);
+        settle();
+        // The first to return were still outvoted by the others' earlier joins.
+        members.stream().filter(member -> member.failure.isPresent()).forEach(Runner::restartFromItsFolder);
         settle();
         assertExactTotals(members);
     }
@@ -474,7 +478,7 @@ class FederationMemberTest {
                             false,
                             node.study.patience());
                     assertThat(node.study.differences(other.terms())).containsExactly(key);
-                    assertThatThrownBy(() -> StudyHistory.NONE.applyTo(other, Optional.of(StudyProtocol.V1)))
+                    assertThatThrownBy(() -> new StudyHistory(true, StudyProtocol.V1).applyTo(other))
                             .hasMessageContaining(key);
                 });
     }

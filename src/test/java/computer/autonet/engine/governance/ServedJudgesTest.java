@@ -4,17 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.adapter.llm.ChatEndpoint;
 import computer.autonet.adapter.llm.ChatJudge;
-import computer.autonet.adapter.llm.RulingMethod;
 import computer.autonet.base.ProcessId;
-import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeTranscript;
 import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState.Stage;
 import computer.autonet.service.serve.ServerUnderTest;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,20 +20,6 @@ import org.junit.jupiter.api.Test;
 @Tag("computing")
 class ServedJudgesTest extends Courtroom {
     private static final String MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct";
-
-    @Test
-    void trial10TheSchemaGetsARulingFromAModelThatAnswersInProse() {
-        try (var server = ServerUnderTest.start(MODEL)) {
-            var judge = new ChatJudge(
-                    List.of(new ChatEndpoint(server.url(), MODEL, Optional.empty(), Duration.ofMinutes(10))),
-                    RulingMethod.ONE_TOKEN);
-            var brief =
-                    new Judge.Brief("Was it delivered?", "", List.of("The buyer signed for it."), List.of("yes", "no"));
-
-            assertThat(new String(judge.judge(brief).transcript(), StandardCharsets.UTF_8))
-                    .contains("json_schema");
-        }
-    }
 
     @Test
     void theJudgeVotesAndPublishesItsReasoning() {

@@ -172,6 +172,19 @@ class VoteReplayTest extends Courtroom {
     }
 
     @Test
+    void trial10AJudgeThatIsTooSlowAbstainsWithANote() {
+        ProcessId trial = tried(
+                new Stand(honest.model(), brief -> {
+                    throw new JudgeException(JudgeException.Reason.TOO_SLOW, "late", "use a faster server");
+                }),
+                honest);
+
+        assertThat(replayed(trial))
+                .extracting(VoteReplay.Result::outcome)
+                .containsExactly(Outcome.ABSTAINED, Outcome.CONFIRMED);
+    }
+
+    @Test
     void trial20WithoutFilesInEvidenceAnotherPromptIsFalseEvenWithoutATranscript() {
         Runnable judges =
                 bench(honest, altering(own -> new Judgement(own.choice(), Hash.digest("other"), own.transcript())));

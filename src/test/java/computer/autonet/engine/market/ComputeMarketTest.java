@@ -36,7 +36,7 @@ import computer.autonet.ml.grammar.ReplyGrammar;
 import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.GenerationJson;
 import computer.autonet.ml.inference.MarketJson;
-import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.inference.PackedFunctions;
 import computer.autonet.ml.model.bert.ByteLevelBert;
 import computer.autonet.ml.model.bert.TinyHeads;
@@ -146,7 +146,7 @@ class ComputeMarketTest {
                 client,
                 BUYER,
                 new MarketDirectory(client, court)
-                        .fullPriceTerms(sold, BUYER.identity().address()));
+                        .defaultTerms(sold, BUYER.identity().address()));
     }
 
     private static LocalFunction square() {
@@ -290,9 +290,9 @@ class ComputeMarketTest {
         MarketClient market = market(sold(base, sold));
         LocalFunction other = sold(base, used);
         loader = (manifest, parameters, blobs) -> used == sold
-                ? MarketModelLoader.open((ModelManifest) manifest, parameters, blobs, 2)
-                : MarketModelLoader.open(
-                        ((MarketFunction.Model) other.function()).manifest(), parameters, other.blobs(), 2);
+                ? ModelLoader.cpu(2).sold((ModelManifest) manifest, parameters, blobs)
+                : ModelLoader.cpu(2)
+                        .sold(((MarketFunction.Model) other.function()).manifest(), parameters, other.blobs());
         serve(market, CHEAP, "0.001");
         PaidAnswer answer = MarketBuyer.open(market, BUYER, Amount.ofTokens(1))
                 .ask(Pieces.request(rows).toArray(), UNITS);
@@ -313,7 +313,7 @@ class ComputeMarketTest {
         enlistJurors();
         MarketClient market = market(sold(TinyLlama.write(folder), Quantization.INT4));
         MarketModel.Loader honest =
-                (sold, parameters, blobs) -> MarketModelLoader.open((ModelManifest) sold, parameters, blobs, 1);
+                (sold, parameters, blobs) -> ModelLoader.cpu(1).sold((ModelManifest) sold, parameters, blobs);
         loader = (sold, parameters, blobs) -> (request, units, cancelled) -> {
             try (MarketModel model = honest.load(sold, parameters, blobs)) {
                 MarketModel.Output right = model.answer(request, units, cancelled);
@@ -337,7 +337,7 @@ class ComputeMarketTest {
         enlistJurors();
         MarketClient market = market(BaseFunctions.of(TinyHeads.reranker(folder).toString(), note -> {}));
         MarketModel.Loader honest =
-                (sold, parameters, blobs) -> MarketModelLoader.open((ModelManifest) sold, parameters, blobs, 1);
+                (sold, parameters, blobs) -> ModelLoader.cpu(1).sold((ModelManifest) sold, parameters, blobs);
         loader = (sold, parameters, blobs) -> {
             MarketModel model = honest.load(sold, parameters, blobs);
             return (request, units, cancelled) -> {
@@ -372,7 +372,7 @@ class ComputeMarketTest {
         ModelManifest manifest = GenerationJson.extended(((MarketFunction.Model) base.function()).manifest());
         MarketClient market = market(new LocalFunction(new MarketFunction.Model(manifest), base.blobs()));
         MarketModel.Loader honest =
-                (sold, parameters, blobs) -> MarketModelLoader.open((ModelManifest) sold, parameters, blobs, 1);
+                (sold, parameters, blobs) -> ModelLoader.cpu(1).sold((ModelManifest) sold, parameters, blobs);
         loader = !lies
                 ? honest
                 : (sold, parameters, blobs) -> (request, units, cancelled) -> {

@@ -273,7 +273,7 @@ class ReportSimulationTest {
                 client,
                 key(OWNER),
                 new MarketDirectory(client, workshop.court)
-                        .fullPriceTerms(function, identity(OWNER).address()));
+                        .defaultTerms(function, identity(OWNER).address()));
     }
 
     @Test

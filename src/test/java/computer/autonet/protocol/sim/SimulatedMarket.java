@@ -131,7 +131,7 @@ final class SimulatedMarket {
                         .map(file -> court.workshop.await(client.putBlob(key(0), file)))
                         .toList());
         return new SimulatedMarket(
-                court, World.Faults.NONE, new MarketDirectory(client, court.court).fullPriceTerms(sold, address(0)));
+                court, World.Faults.NONE, new MarketDirectory(client, court.court).defaultTerms(sold, address(0)));
     }
 
     private SimulatedMarket(ChallengeCourt court, World.Faults faults, MarketTerms terms) {

@@ -1,6 +1,7 @@
 package computer.autonet.service.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.app.demo.LocalMarket;
 import computer.autonet.base.Amount;
@@ -8,7 +9,6 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Tables;
-import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.batch.BatchRow;
@@ -21,11 +21,9 @@ import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.PackedForm;
 import computer.autonet.port.training.Quantization;
-import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import computer.autonet.testkit.SizedModels;
 import computer.autonet.testkit.VirtualNetwork;
 import java.time.Duration;
@@ -36,7 +34,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** SELL-07: the default price as a buyer sees it. */
@@ -105,12 +102,10 @@ class DefaultPriceTest {
     void theEstimateAndTheJobsPolicyExpectIt() {
         JobMarkets job = job(BERT_BASE, "1", Optional.empty());
         var timing = new JobTiming(1, 100, 1, 1_000, 0, 0);
+        var estimate = JobEstimate.of(job, timing, OptionalInt.empty()).compare(timing);
 
-        assertThat(JobEstimate.of(job, timing, OptionalInt.empty())
-                        .addTo(new Report(), timing)
-                        .json())
-                .contains("\"cost\":\"0.079\"")
-                .doesNotContain("busyMachines");
+        assertThat(estimate.cost()).hasToString("0.079");
+        assertThat(estimate.busyMachines()).isZero();
         assertThat(job.policyAt(job.create()).accepts(Amount.parseTokens("0.000079"), Amount.parseTokens("0.00001")))
                 .as("one seller at the base price does not exclude the others")
                 .isTrue();
@@ -129,15 +124,16 @@ class DefaultPriceTest {
                 job(new MarketFunction.Model(PackedForm.mark(Quantization.INT4.apply(large))), "1", Optional.empty());
         JobMarkets earlier = job(new MarketFunction.Model(Quantization.INT8.apply(large)), "1", Optional.empty());
         var timing = new JobTiming(1, 2_000, 1, 1_000, 0, 0);
-        Supplier<String> estimate = () -> JobEstimate.of(packed, timing, OptionalInt.of(8))
-                .addTo(new Report(), timing)
-                .json();
-
-        assertThat(estimate.get())
-                .contains(
-                        "\"uploadSeconds\":2000", "\"downloadSeconds\":400", "\"sooner\":\"local", "\"cost\":\"0.11\"");
+        var first = JobEstimate.of(packed, timing, OptionalInt.of(8)).compare(timing);
         network.result(network.client().putBlob(BUYER, last));
-        assertThat(estimate.get()).contains("\"uploadSeconds\":0", "\"sooner\":\"network");
+        var stored = JobEstimate.of(packed, timing, OptionalInt.of(8)).compare(timing);
+
+        assertThat(first.uploadSeconds()).isEqualTo(2_000);
+        assertThat(first.downloadSeconds()).isEqualTo(400);
+        assertThat(first.localIsSooner()).isTrue();
+        assertThat(first.cost()).hasToString("0.11");
+        assertThat(stored.uploadSeconds()).isZero();
+        assertThat(stored.localIsSooner()).isFalse();
 
         assertThat(earlier.create().terms().answerMillis()).isEqualTo(180_000);
         MarketClient market = packed.create();
@@ -149,44 +145,24 @@ class DefaultPriceTest {
     }
 
     @Test
-    void limitsThatSuitedTheBasePriceGetADiscountAndAWarning() {
-        assertThat(notes(job(BERT_BASE, "1", Optional.of("0.00001"))))
-                .singleElement()
-                .asString()
-                .contains("discount, to 0.00001 ATN", "--max-price 0.000079");
-        assertThat(notes(job(BERT_BASE, "0.002", Optional.empty())))
-                .singleElement()
-                .asString()
-                .contains("discount, to 0.00001 ATN", "--budget 0.0079");
-        assertThat(notes(job(BERT_BASE, "0.0079", Optional.of("0.000079")))).isEmpty();
-        assertThat(notes(job(SizedModels.encoder(6, 384), "0.0001", Optional.empty())))
-                .isEmpty();
+    void sell09LimitsBelowTheDefaultPriceAreRefusedWithItBeforeAnythingIsUploaded() {
+        assertThatThrownBy(job(BERT_BASE, "1", Optional.of("0.00001")).forUnits(100)::publish)
+                .hasMessageContainingAll("INSUFFICIENT_FUNDS", "is 0.000079 ATN", "--max-price is 0.00001");
+        assertThatThrownBy(job(BERT_BASE, "0.002", Optional.empty()).forUnits(100)::publish)
+                .hasMessageContainingAll("INSUFFICIENT_FUNDS", "is 0.000079 ATN", "up to 0.0079", "--budget is 0.002");
+        assertThatThrownBy(() -> network.result(network.client().getBlob(BlobId.of(BERT_BASE.toBytes()), 1 << 20)))
+                .hasMessageContaining("NO_SUCH_BLOB");
     }
 
     @Test
-    void sell09AJobWithADiscountHasItsOwnMarketWithTheSameFee() {
-        JobMarkets job = job(BERT_BASE, "0.002", Optional.empty());
-        MarketClient full = funded(job.forUnits(25).create());
-        assertThat(job.forUnits(26).existing()).isEmpty();
-        MarketClient cheap = funded(job.forUnits(26).create());
-
-        assertThat(job.forUnits(25).existing().map(MarketClient::id)).contains(full.id());
-        assertThat(job.forUnits(200).existing().map(MarketClient::id)).contains(cheap.id());
-        assertThat(job.defaultPrice(Optional.of(cheap))).hasToString("0.00001");
-        assertThat(cheap.terms().networkFee())
-                .isEqualTo(full.terms().networkFee())
-                .isNotEqualTo(NetworkFee.NONE);
-        var timing = new JobTiming(1, 100, 1, 200, 0, 0);
-        assertThat(JobEstimate.of(job, timing, OptionalInt.empty())
-                        .addTo(new Report(), timing)
-                        .json())
-                .contains("\"cost\":\"0.002\"");
-    }
-
-    /** Only a funded market is listed. */
-    private static MarketClient funded(MarketClient market) {
-        MarketBuyer.open(market, BUYER, Amount.ofTokens(1)).detach();
-        return market;
+    void sell09AJobThatIsNotRefusedWarnsOnlyOfLimitsBelowALargerModelsPrice() {
+        assertThat(notes(job(BERT_BASE, "0.002", Optional.empty())))
+                .singleElement()
+                .asString()
+                .contains("warning: ", "is 0.000079 ATN", "may stop early");
+        assertThat(notes(job(BERT_BASE, "0.0079", Optional.of("0.000079")))).isEmpty();
+        assertThat(notes(job(SizedModels.encoder(6, 384), "0.0001", Optional.empty())))
+                .isEmpty();
     }
 
     private static List<String> notes(JobMarkets job) {

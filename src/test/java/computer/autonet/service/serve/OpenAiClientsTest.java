@@ -7,14 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.adapter.llm.ChatEndpoint;
 import computer.autonet.adapter.llm.ChatJudge;
-import computer.autonet.adapter.llm.RulingMethod;
 import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.ml.hub.PretrainedModel;
-import computer.autonet.port.llm.Judge;
 import computer.autonet.testkit.PythonPeer;
 import computer.autonet.testkit.Subprocess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -135,19 +132,8 @@ class OpenAiClientsTest {
     void theJudgePassesItsCheckOfTheEndpoint() {
         List<String> notices = new ArrayList<>();
         var endpoint = new ChatEndpoint(server.url(), MODEL, Optional.of(KEY), Duration.ofMinutes(10));
-        new ChatJudge(List.of(endpoint), RulingMethod.REASONS, notices::add).check();
+        new ChatJudge(List.of(endpoint), notices::add).check();
         // So small a model may rule wrongly, but nothing may be wrong with the endpoint.
         assertThat(notices).allMatch(notice -> notice.contains("easy trial question"));
-        // This model does not begin with a number, so a judge that reads log probabilities asks again under a schema.
-        var brief = new Judge.Brief(
-                "Was the parcel delivered?",
-                "",
-                List.of("The recipient signed for the parcel and confirms that it arrived."),
-                List.of("yes", "no"));
-        assertThat(new ChatJudge(List.of(endpoint), RulingMethod.ONE_TOKEN)
-                        .judge(brief)
-                        .transcript())
-                .asString(StandardCharsets.UTF_8)
-                .contains("json_schema");
     }
 }

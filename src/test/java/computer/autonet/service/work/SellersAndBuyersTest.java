@@ -24,6 +24,7 @@ import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.ml.inference.ReferenceSpeed;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.market.MarketEconomy;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.service.work.SellingNetwork.Machine;
@@ -31,9 +32,7 @@ import computer.autonet.terminal.Session;
 import computer.autonet.terminal.output.Report;
 import computer.autonet.testkit.SizedModels;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -112,18 +111,18 @@ class SellersAndBuyersTest {
         MarketBuyer running = fund(old);
         net.run(4);
         assertThat(running.ask(ROW, 1).cost()).hasToString("0.00001");
-        assertThat(directory.matching(directory.fullPriceTerms(function, founder)))
+        assertThat(directory.matching(directory.defaultTerms(function, founder)))
                 .hasSize(1);
 
         net.enactVersion6();
 
-        assertThat(directory.matching(directory.fullPriceTerms(function, founder)))
+        assertThat(directory.matching(directory.defaultTerms(function, founder)))
                 .isEmpty();
         MarketClient fresh = net.market(function);
         MarketBuyer next = fund(fresh);
         MarketBuyer resumed = fund(old);
         net.run(14);
-        assertThat(directory.matching(directory.fullPriceTerms(function, founder)))
+        assertThat(directory.matching(directory.defaultTerms(function, founder)))
                 .map(listed -> listed.market().id())
                 .containsExactly(fresh.id());
         assertThat(next.ask(ROW, 1).cost()).hasToString("0.000079");
@@ -131,112 +130,32 @@ class SellersAndBuyersTest {
         assertThat(worker.serves(old)).isTrue();
     }
 
-    private MarketClient discounted(SoldFunction function) {
-        return MarketClient.create(
-                net.client,
-                BUYER,
-                new MarketDirectory(net.client, net.court)
-                        .defaultTerms(function, BUYER.identity().address()));
-    }
-
     @Test
-    void sell10AProgramThatKnowsNoEconomyKeepsTheBasePriceAndFindsItsMarketAgain() {
+    void sell07Market28AStoredDiscountChangesNoPriceAndItsMarketGetsNoNewJobs() {
         net.worker(1, "", HONEST);
         var directory = new MarketDirectory(net.client, net.court);
         MarketTerms usual = directory.defaultTerms(bertBase(), BUYER.identity().address());
-        MarketTerms own = MarketTerms.ofFunction(
-                bertBase(),
-                net.court,
-                BUYER.identity().address(),
+        var discounted = new MarketTerms(
+                usual.project(),
+                usual.court(),
+                usual.royalty(),
+                usual.beneficiary(),
+                usual.chain(),
                 usual.minStake(),
                 usual.answerMillis(),
-                usual.windowMillis());
+                usual.windowMillis(),
+                usual.function(),
+                usual.blobPayloads(),
+                usual.members(),
+                Optional.of(new MarketEconomy(usual.networkFee().millionths(), true)));
 
-        MarketClient market = MarketClient.create(net.client, BUYER, own);
+        MarketClient market = MarketClient.create(net.client, BUYER, discounted);
         MarketBuyer buyer = fund(market);
         net.run(4);
 
-        assertThat(market.terms()).isEqualTo(usual);
-        assertThat(buyer.ask(ROW, 1).cost()).hasToString("0.00001");
-        assertThat(directory.matching(own)).map(listed -> listed.market().id()).containsExactly(market.id());
-    }
-
-    @Test
-    void sell09ADiscountGetsTheBasePriceFromSellersThatAllowIt() {
-        Machine usual = net.worker(1, "", HONEST);
-        Machine strict = net.workerAt(2, "full");
-        MarketClient cheap = discounted(bertBase());
-        MarketClient full = net.market(bertBase());
-        MarketBuyer thrifty = fund(cheap);
-        fund(full);
-        net.run(4);
-
-        assertThat(thrifty.ask(ROW, 1).cost()).hasToString("0.00001");
-        assertThat(strict.serves(cheap)).isFalse();
-        assertThat(strict.printed.toString()).contains("it asks for a discount");
-        assertThat(List.of(price(full, usual), price(full, strict))).containsOnly("0.000079");
-    }
-
-    @Test
-    void sell09ADiscountGetsAllSpareTimeButOnlyAFifthBesideAJobAtTheFullPrice() {
-        Machine worker = net.worker(1, "", HONEST);
-        MarketClient cheap = discounted(bertBase());
-        MarketClient full = net.market(bertBase());
-        Map<MarketClient, MarketBuyer> buyers = new LinkedHashMap<>(Map.of(cheap, fund(cheap)));
-        net.run(4);
-
-        assertThat(servedSteps(worker, cheap, buyers, 20)).isEqualTo(20);
-
-        buyers.put(full, fund(full));
-        assertThat(servedSteps(worker, cheap, buyers, 60)).isBetween(7, 18);
-        assertThat(worker.serves(full)).isTrue();
-    }
-
-    @Test
-    void sell09ARequestWaitsForASellerThatLeftForTheFullPriceAndIsPaidOnce() {
-        Machine worker = net.worker(1, "", HONEST);
-        MarketClient cheap = discounted(bertBase());
-        MarketClient full = net.market(bertBase());
-        MarketBuyer thrifty = fund(cheap);
-        Map<MarketClient, MarketBuyer> buyers = Map.of(cheap, thrifty, full, fund(full));
-        net.run(4);
-        servedSteps(worker, cheap, buyers, 12);
-        assertThat(worker.serves(cheap)).isFalse();
-        Amount before = Tables.at(cheap.state().tabs(), thrifty.tab()).available();
-
-        for (int second = 10; second <= 300; second += 10) {
-            net.network.clock.after(second * 1_000L).execute(worker.seller::turn);
-        }
-        Amount cost = thrifty.ask(ROW, 1).cost();
-
-        assertThat(cost).hasToString("0.00001");
-        assertThat(Tables.at(cheap.state().tabs(), thrifty.tab()).available()).isEqualTo(before.minus(cost));
-    }
-
-    @Test
-    void sell09ADiscountThatSavesNothingCostsNoTime() {
-        Machine worker = net.worker(1, "", HONEST);
-        MarketClient small = discounted(net.function(Map.of()));
-        MarketClient full = net.market(bertBase());
-        Map<MarketClient, MarketBuyer> buyers = Map.of(small, fund(small), full, fund(full));
-        net.run(4);
-
-        assertThat(servedSteps(worker, small, buyers, 30)).isEqualTo(30);
-    }
-
-    /** Each buyer asks every ten seconds while it has the seller. Returns in how many of those steps {@code counted} had it. */
-    private int servedSteps(Machine seller, MarketClient counted, Map<MarketClient, MarketBuyer> buyers, int steps) {
-        int served = 0;
-        for (int step = 0; step < steps; step++) {
-            served += seller.serves(counted) ? 1 : 0;
-            buyers.forEach((market, buyer) -> {
-                if (seller.serves(market)) {
-                    var unused = buyer.ask(ROW, 1);
-                }
-            });
-            net.run(10);
-        }
-        return served;
+        assertThat(market.terms()).isEqualTo(discounted);
+        assertThat(buyer.ask(ROW, 1).cost()).hasToString("0.000079");
+        assertThat(directory.matching(usual)).isEmpty();
     }
 
     @Test

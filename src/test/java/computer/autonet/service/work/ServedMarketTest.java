@@ -22,7 +22,7 @@ class ServedMarketTest {
     private boolean reviewReads(ServedMarket served, int afterSeconds, boolean contended) {
         net.network.elapse(afterSeconds * 1_000L);
         worker.calls = 0;
-        assertThat(served.review(contended, false, net.network.clock.millis())).isEmpty();
+        assertThat(served.review(contended, net.network.clock.millis())).isEmpty();
         return worker.calls > 0;
     }
 
@@ -39,7 +39,7 @@ class ServedMarketTest {
                         counted, worker.stakes.seller(), listing, lease.models(), computations::add, line -> {})
                 .start();
         var served = new ServedMarket(
-                counted, market.state(), worker.address(), provider, lease, false, net.network.clock.millis());
+                counted, market.state(), worker.address(), provider, lease, net.network.clock.millis());
         MarketOffer offer = market.offers().get(0).getValue().offer();
         var unused = buyer.send(worker.address(), offer, Bytes.of(new byte[] {1}), 1, salt -> {});
 

@@ -246,6 +246,7 @@ public final class MachineJudge {
             String cause = switch (e.reason()) {
                 case CANNOT_SEE -> "its model cannot see the images that this court admits";
                 case OUT_OF_MEMORY -> "it has too little memory for this case";
+                case TOO_SLOW -> "its model gave no ruling in time"; // TRIAL-10
                 default -> throw e;
             };
             // The failure names the endpoint, which is for the operator alone.

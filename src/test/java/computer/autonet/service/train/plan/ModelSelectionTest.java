@@ -3,7 +3,7 @@ package computer.autonet.service.train.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.cli.train.ReadingFlags;
+import computer.autonet.api.ParsedFlags;
 import computer.autonet.cli.train.TrainCommand;
 import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.ml.data.dataset.DataAnalysis;
@@ -13,7 +13,6 @@ import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.hub.PretrainedBackbone;
 import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.selection.InitialModel;
-import computer.autonet.ml.selection.LocalModelName;
 import computer.autonet.ml.selection.ModelSelection;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelDesigner;
@@ -75,8 +74,8 @@ class ModelSelectionTest {
     void autoSaysWhyItFallsBackToAnMlp() throws IOException {
         Path manyClasses = Files.writeString(
                 folder.resolve("many.csv"),
-                IntStream.range(0, 600)
-                        .mapToObj(i -> i % 7 + ",kind" + i / 2)
+                IntStream.range(0, 1_500)
+                        .mapToObj(i -> i % 7 + ",kind" + i / 5)
                         .collect(Collectors.joining("\n", "x,species\n", "\n")));
 
         assertThat(family(manyClasses, JobPlanner.Scaling.ON, "--model=auto")).isEqualTo("mlp");
@@ -104,8 +103,7 @@ class ModelSelectionTest {
     }
 
     private static DataKind kind(Path data, String... flags) {
-        try (var importer = new DataImporter(
-                CommandLine.populateCommand(new ReadingFlags(), flags).options(), note -> {})) {
+        try (var importer = new DataImporter(ParsedFlags.of(flags).reading(), note -> {})) {
             return importer.kind(data);
         }
     }
@@ -132,22 +130,6 @@ class ModelSelectionTest {
         assertThat(kind(envelope)).isEqualTo(DataKind.TABLE);
         assertThat(kind(reviews)).as("a forgotten label").isEqualTo(DataKind.TABLE);
         assertThat(kind(reviews, "--text=text")).isEqualTo(DataKind.TABLE_WITH_TEXT);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"auto", "trees", "vision"})
-    void aKeywordStillNamesALocalModelButNotDataOrAResult(String name) throws IOException {
-        var choice = new ModelDesigner.Choice(Optional.of(name), 0, Optional.empty(), 1, List.of());
-        Path path = folder.resolve(name);
-        Files.writeString(path, "x,y\n1,2\n");
-        assertThat(LocalModelName.resolve(choice, folder)).isEqualTo(choice);
-        Files.write(path, new byte[] {8, 9});
-        assertThat(LocalModelName.resolve(choice, folder).model()).contains(path.toString());
-        Files.delete(path);
-        LocalModels.tinyEncoder(path);
-        assertThat(LocalModelName.resolve(choice, folder).model()).contains(path.toString());
-        Files.writeString(path.resolve("config.json"), "{\"format\": \"autonet-model-1\"}");
-        assertThat(LocalModelName.resolve(choice, folder)).isEqualTo(choice);
     }
 
     @Test
