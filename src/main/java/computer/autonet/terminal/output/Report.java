@@ -52,11 +52,6 @@ public final class Report {
         return new Reworded(json, text);
     }
 
-    /** {@code 1 round}, {@code 2 rounds}. */
-    public static String count(long number, String what) {
-        return number + " " + what + (number == 1 ? "" : what.endsWith("s") ? "es" : "s");
-    }
-
     public Report with(String name, Object value) {
         values.put(name, value);
         return this;
