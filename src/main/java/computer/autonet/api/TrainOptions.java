@@ -416,7 +416,7 @@ public final class TrainOptions {
         return with(TrainOption.WAIT_FOR_WORKERS, value);
     }
 
-    /** The id of a project to follow and save, in place of data. */
+    /** The id of a project to follow and save, or the folder of a local run to continue. It needs no data. */
     public TrainOptions resume(String value) {
         return with(TrainOption.RESUME, value);
     }

@@ -14,6 +14,7 @@ import computer.autonet.codec.GenesisCodec;
 import computer.autonet.ml.folder.ModelStatement;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Printed;
+import computer.autonet.testkit.SingleNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,7 +87,7 @@ class ModelFoldersCompatTest {
 
     @ParameterizedTest
     @CsvSource({"D98CDFE3, 3", "V0_4, 4", "V0_5, 5", "V0_6, 6"})
-    void aKilledTrainingKeepsItsRulesVersionAndEndsWithTheRecordedModels(Released release, int rulesVersion)
+    void learn18AKilledTrainingKeepsItsRulesVersionAndEndsWithTheRecordedModels(Released release, int rulesVersion)
             throws Exception {
         JsonNode command = release.expected().path("training");
         assumeTrue(
@@ -95,7 +96,8 @@ class ModelFoldersCompatTest {
                 "the stakes of the recorded training have expired");
         release.unpack("train-killed", folder);
 
-        JsonNode result = run(command);
+        assertThat(SingleNode.refused(words(command))).contains("RUN_UNFINISHED", "train --resume " + folder.resolve("journal"));
+        JsonNode result = run(command, "--resume=" + folder.resolve("journal"));
 
         assertContains("train", result, command.required("expect"));
         String genesis = Files.readString(Path.of(result.path("export").asText(), "genesis.json"));
@@ -108,6 +110,22 @@ class ModelFoldersCompatTest {
                                 event -> {})
                         .problem())
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"D98CDFE3", "V0_4", "V0_6"})
+    void learn18AKilledTrainingContinuesFromItsJournalAlone(Released release) throws Exception {
+        JsonNode command = release.expected().path("training");
+        assumeTrue(
+                Instant.now().getEpochSecond() < command.required("resumesUntil").asLong(),
+                "the stakes of the recorded training have expired");
+        release.unpack("train-killed", folder);
+
+        JsonNode result = new ObjectMapper().readTree(Printed.by(
+                "train", "--resume=" + folder.resolve("journal"), "--out=" + folder.resolve("model"), "--json"));
+
+        assertContains("train", result, command.required("expect"));
+        assertThat(result.required("warnings").toString()).contains("may hold identifiers");
     }
 
     /** Recipients keep their folders, so a change to the readers, the arithmetic or the wording of a card must keep this one valid. */
@@ -168,7 +186,11 @@ class ModelFoldersCompatTest {
     }
 
     /** Runs a recorded command, whose paths are relative to the unpacked archive. */
-    private JsonNode run(JsonNode command) throws IOException {
+    private JsonNode run(JsonNode command, String... flags) throws IOException {
+        return new ObjectMapper().readTree(Printed.by(words(command, flags)));
+    }
+
+    private String[] words(JsonNode command, String... flags) {
         List<String> words = new ArrayList<>();
         String previous = "";
         for (JsonNode argument : command.path("args")) {
@@ -182,7 +204,8 @@ class ModelFoldersCompatTest {
             words.add("--no-chat");
         }
         words.add("--json");
-        return new ObjectMapper().readTree(Printed.by(words.toArray(String[]::new)));
+        words.addAll(List.of(flags));
+ return words.toArray(String[]::new);
     }
 
     /** Allows additional keys, but no additional rows. */

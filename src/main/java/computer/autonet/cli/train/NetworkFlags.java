@@ -123,9 +123,9 @@ final class NetworkFlags {
 
     @Option(
             names = "--resume",
-            paramLabel = "PROJECT",
+            paramLabel = "RUN",
             description =
-                    "Follow an existing project, or a circle's proposal of one, and save its model. Needs no data, and --as only for a confidential project or a running bounty.")
+                    "Continue the local run in this folder, or follow a project or a circle's proposal of one, and save its model. Needs no data, and --as only for a confidential project or a running bounty.")
     @Nullable
     String resume;
 }

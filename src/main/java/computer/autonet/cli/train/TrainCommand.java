@@ -243,7 +243,8 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
     private boolean isRemote() {
         return isGiven("--gateway")
                 || ProfileOption.isNamed(spec)
-                || TrainSettings.NETWORK_ONLY.stream().map(TrainOption::flag).anyMatch(this::isGiven);
+                || TrainSettings.NETWORK_ONLY.stream().map(TrainOption::flag).filter(flag -> !flag.equals("--resume")).anyMatch(this::isGiven)
+                || (network.resume != null && !TrainSettings.namesFolder(network.resume));
     }
 
     boolean hasGateway() {

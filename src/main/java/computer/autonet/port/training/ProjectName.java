@@ -7,22 +7,44 @@ import java.util.regex.Pattern;
 
 /**
  * The name in a project's terms. {@code train --name} writes it as {@code TITLE (KEY)}, and finds the project again by the key alone,
- * so a new title never pays for a training twice. Any other name is only a key, which is also what earlier releases look for.
+ * so a new title never pays for a training twice. Any other name is only a key.
  *
  * @param key {@code train FAMILY TAG} or {@code trial NUMBER FAMILY TAG}, if {@code train} wrote it
+ * @param command the fingerprint of the command that ordered it from a network, stored as {@code KEY-COMMAND} (LEARN-18)
  */
-public record ProjectName(Optional<String> title, String key) {
+public record ProjectName(Optional<String> title, String key, Optional<String> command) {
     /** Leaves room for the key within the limit of the terms. */
     public static final int MAX_TITLE = 60;
 
-    private static final Pattern UNTITLED = Pattern.compile("(?:train|(?<trial>trial \\d+)) [\\w.-]+ [0-9a-f]{16}");
-    private static final Pattern TITLED = Pattern.compile("(?<title>.+) \\((?<key>" + UNTITLED.pattern() + ")\\)");
+    private static final Pattern UNTITLED = Pattern.compile(
+            "(?<key>(?:train|(?<trial>trial \\d+)) [\\w.-]+ [0-9a-f]{16})(?:-(?<command>[0-9a-f]{8}))?");
+    private static final Pattern TITLED = Pattern.compile("(?<title>.+) \\(" + UNTITLED.pattern() + "\\)");
+
+    public ProjectName(Optional<String> title, String key) {
+        this(title, key, Optional.empty());
+    }
 
     public static ProjectName parse(String stored) {
-        Matcher parts = TITLED.matcher(stored);
-        return parts.matches()
-                ? new ProjectName(Optional.of(parts.group("title")), parts.group("key"))
-                : new ProjectName(Optional.empty(), stored);
+        Matcher titled = TITLED.matcher(stored);
+        if (titled.matches()) {
+            return of(Optional.of(titled.group("title")), titled);
+        }
+        Matcher untitled = UNTITLED.matcher(stored);
+        return untitled.matches() ? of(Optional.empty(), untitled) : new ProjectName(Optional.empty(), stored);
+    }
+
+    private static ProjectName of(Optional<String> title, Matcher parts) {
+        return new ProjectName(title, parts.group("key"), Optional.ofNullable(parts.group("command")));
+    }
+
+    /** Whether it names one trial of a search. */
+    public boolean isTrial() {
+        return key.startsWith("trial ");
+    }
+
+    /** Whether {@code train} wrote it, with this command's fingerprint or with none. */
+    public boolean mayBelongTo(String fingerprint) {
+        return UNTITLED.matcher(key).matches() && command.map(fingerprint::equals).orElse(true);
     }
 
     /** The name as people see it. Anybody can create a project, so it is untrusted text. */
@@ -63,6 +85,7 @@ public record ProjectName(Optional<String> title, String key) {
 
     /** The form in the terms. */
     public String stored() {
-        return title.map(text -> text + " (" + key + ")").orElse(key);
+        String full = key + command.map(fingerprint -> "-" + fingerprint).orElse("");
+        return title.map(text -> text + " (" + full + ")").orElse(full);
     }
 }

@@ -8,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.zip.CRC32C;
 
@@ -53,6 +54,19 @@ final class EntryFile implements AutoCloseable {
         }
         channel.truncate(end);
         size = end;
+    }
+
+    /** The first result that the reader has for a record. It changes nothing, so another process may own the file. */
+    <T> Optional<T> first(Function<Bytes, Optional<T>> reader) throws IOException {
+        long end = 0;
+        for (Optional<Bytes> next = read(0); next.isPresent(); next = read(end)) {
+            Optional<T> result = reader.apply(next.get());
+            if (result.isPresent()) {
+                return result;
+            }
+            end += HEADER_BYTES + next.get().size();
+        }
+        return Optional.empty();
     }
 
     /** Returns the record's offset. */

@@ -13,6 +13,7 @@ import computer.autonet.service.train.federation.MemberOptions;
 import computer.autonet.service.train.search.SearchSpace;
 import computer.autonet.support.UserError;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Refuses options that contradict each other or are out of range, before any data is read. */
 public record OptionRules(TrainSettings settings) {
@@ -91,7 +92,19 @@ public record OptionRules(TrainSettings settings) {
                     "--search needs this command to choose and fund the trials that go on",
                     "leave out --detach; after Ctrl-C the trials wait, and the same command continues");
         }
-        if (settings.has(TrainOption.DETACH) || settings.has(TrainOption.RESUME)) {
+        boolean resumesFolder = settings.resumedFolder().isPresent();
+        if (resumesFolder) {
+            refuse(
+                    Stream.concat(
+                                    TrainSettings.NETWORK_ONLY.stream().filter(option -> !option.equals(TrainOption.RESUME)),
+                                    Stream.of(TrainOption.GATEWAY, TrainOption.ESTIMATE))
+                            .toList(),
+                    "does not apply to --resume with the folder of a local run",
+                    "leave it out");
+        }
+        // A local run's own command may be repeated with --resume.
+        boolean onlyResumes = settings.has(TrainOption.RESUME) && !(resumesFolder && settings.source().isPresent());
+        if (settings.has(TrainOption.DETACH) || onlyResumes) {
             refuse(
                     List.of(TrainOption.REFIT),
                     "needs a command that reads the data and waits for the project",
@@ -109,16 +122,12 @@ public record OptionRules(TrainSettings settings) {
         if (settings.isRemote() && !settings.has(TrainOption.GATEWAY) && !estimate) {
             throw new UserError(
                     "FLAG_INVALID",
-                    TrainSettings.NETWORK_ONLY.stream()
-                                    .filter(settings::has)
-                                    .findFirst()
-                                    .orElseThrow()
+                    settings.networkOption().orElseThrow()
                                     .flag() + " needs a network",
                     "add --gateway HOST:PORT or --profile NAME; a local run needs no such flag, and continues when its command is repeated");
         }
-        if (settings.has(TrainOption.RESUME)) {
-
-            if (settings.given().stream().anyMatch(TrainOption::fixedByProject)) {
+        if (onlyResumes) {
+ if (settings.given().stream().anyMatch(TrainOption::fixedByProject)) {
                 throw new UserError(
                         "FLAG_INVALID",
                         "--resume follows a project whose data and options are fixed",

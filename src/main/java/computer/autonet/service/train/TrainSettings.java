@@ -9,6 +9,7 @@ import computer.autonet.ml.selection.InputSizes;
 import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.terminal.Parse;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,7 +86,24 @@ public final class TrainSettings {
     }
 
     public boolean isRemote() {
-        return has(TrainOption.GATEWAY) || NETWORK_ONLY.stream().anyMatch(this::has);
+        return has(TrainOption.GATEWAY) || networkOption().isPresent();
+    }
+
+    /** The first given option that asks for a network. */
+    public Optional<TrainOption<?>> networkOption() {
+        return NETWORK_ONLY.stream()
+                .filter(option -> has(option) && !(option.equals(TrainOption.RESUME) && resumedFolder().isPresent()))
+                .findFirst();
+    }
+
+    /** Empty unless {@code --resume} names the folder of a local run. */
+    public Optional<Path> resumedFolder() {
+        return find(TrainOption.RESUME).filter(TrainSettings::namesFolder).map(Path::of);
+    }
+
+    /** Whether a value of {@code --resume} is a path, and not a project's id. */
+    public static boolean namesFolder(String resumed) {
+        return resumed.contains("/") || resumed.contains(File.separator) || new File(resumed).isDirectory();
     }
 
     /** Whether the models are encrypted to the members too. */

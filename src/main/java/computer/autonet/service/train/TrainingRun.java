@@ -11,11 +11,10 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.proposal.ProposalRules;
 import computer.autonet.service.train.bounty.BountyTraining;
 import computer.autonet.service.train.federation.FederatedTraining;
-import computer.autonet.service.train.plan.AutoEncoderChoice;
 import computer.autonet.service.train.plan.JobPlanner;
-import computer.autonet.service.train.run.EmbeddedNetwork;
 import computer.autonet.service.train.run.FeatureOptions;
 import computer.autonet.service.train.run.FeatureTraining;
+import computer.autonet.service.train.run.LocalResume;
 import computer.autonet.service.train.run.NetworkTraining;
 import computer.autonet.service.train.run.TrainWorkflow;
 import computer.autonet.service.train.run.TrainingProposal;
@@ -58,6 +57,12 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
     }
 
     private TrainingOutcome run(TrainWorkflow workflow) throws IOException, InterruptedException {
+        if (settings.resumedFolder().isPresent()) {
+            var resume = new LocalResume(workflow);
+            return settings.source().isPresent()
+                    ? resume.withData(settings.source().get(), JobPlanner.local(settings))
+                    : resume.fromJournal();
+        }
         if (settings.has(TrainOption.RESUME)) {
             try (Session session = connect()) {
                 String id = settings.get(TrainOption.RESUME);
@@ -79,7 +84,7 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
             return workflow.embedded(
                     source,
                     JobPlanner.local(
-                            new AutoEncoderChoice(workflow, source, settings).settle(EmbeddedNetwork::defaultLaw)));
+                            settings));
         }
         List<Identity> members =
                 MemberArguments.resolve(

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Amount;
+import computer.autonet.base.HostPort;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.cli.train.TrainRuns;
@@ -18,7 +20,6 @@ import computer.autonet.port.training.ProjectName;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.node.NodeConfig;
@@ -27,11 +28,14 @@ import computer.autonet.service.train.plan.TrainingOffer;
 import computer.autonet.service.train.plan.TrainingOrder;
 import computer.autonet.service.train.run.EmbeddedNetwork;
 import computer.autonet.service.train.run.ProjectLauncher;
+import computer.autonet.terminal.Session;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.Printed;
+import computer.autonet.testkit.SingleNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,14 +111,14 @@ class ProjectTitleTest {
 
     @Test
     @Tag("integration")
-    void underVersion2AnUnnamedProjectKeepsTheReleasedNameAndNoneIsPaidTwice(@TempDir Path folder) throws Exception {
+    void learn18NoProjectIsPaidTwiceWhateverItsTitleOrRelease(@TempDir Path folder) throws Exception {
         Files.writeString(folder.resolve("keys.password"), "a long password");
         new Pkcs12KeyFiles()
                 .create(folder.resolve("keys.p12"), "a long password".toCharArray())
                 .add("owner", (Ed25519Key) Town.key(0));
         Genesis genesis = FirstGenesis.of(
-                "older",
-                KnownVersions.latest().with(Parameter.RULES_VERSION, 2),
+                "titles",
+                KnownVersions.latest(),
                 1,
                 new TreeMap<>(Map.of(Town.key(0).identity(), Amount.ofTokens(1_000))),
                 Tables.empty(),
@@ -137,9 +141,26 @@ class ProjectTitleTest {
             assertThat(runs.train("m", job, "--name=Late").get("project")).isEqualTo(unnamed);
             assertThat(runs.train("m", job, "--seed=7").get("project")).isEqualTo(named);
             assertThat(Printed.by("project", "show", unnamed.asText(), gateway, "--json"))
-                    .containsPattern("\"train mlp [0-9a-f]{16}\"");
+                    .containsPattern("\"train mlp [0-9a-f]{16}-[0-9a-f]{8}\"");
             assertThat(Printed.by("project", "show", named.asText(), gateway, "--json"))
                     .contains("\"Penguins\"");
+
+            // Without a command's fingerprint, as release 0.6 named its projects.
+            try (var penguins = new PenguinOrders()) {
+                var session = new Session(node.api(), new HostPort("localhost", 0), Duration.ofMinutes(2), () -> {});
+                var offer = new TrainingOffer(
+                        Amount.ofTokens(20), List.of(), Optional.of(PhaseTimes.each(600_000)), Optional.empty(), Optional.empty());
+                ProcessId earlier = new ProjectLauncher(session, Town.key(0), TrainingListener.NONE)
+                        .launch(penguins.order("--rounds=2", "--steps=6"), offer, Optional.empty(), true)
+                        .get(0);
+
+                assertThat(SingleNode.refused(runs.command("m", job, "--seed=8"))).contains("RUN_UNFINISHED", "train --resume " + earlier.brief());
+                assertThat(Town.get(node.client().processes(Kind.PROJECT))).hasSize(3);
+                assertThat(runs.train("m", job).get("project")).isEqualTo(unnamed);
+
+                Printed.by(TrainRuns.words("project", "close", earlier, gateway, TrainRuns.identity(folder, "keys", "owner")));
+                assertThat(runs.train("m", job, "--seed=8").get("project")).isNotIn(unnamed, named);
+            }
         }
     }
 }

@@ -19,39 +19,30 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Rebuilds the examples of a run that release aea9c0ea started, so that the run is found again by its fingerprint. It infers
- * nothing: it reads the data with the run's stored preprocessing, and holds out the first examples of the shuffle.
+ * Rebuilds the examples of a training of release aea9c0ea, to verify or continue it. It infers nothing: it reads the data with the
+ * stored preprocessing, and holds out the first examples of the shuffle.
  */
 final class LegacyImporter extends DataImporter {
     private final byte[] stored;
-    private final LegacyOptions options;
+    private final Preprocessing parsed;
 
-    /** Whether the inputs have the size that the options or the user's own model ask for. */
-    private boolean sizeMatches = true;
 
     LegacyImporter(ScratchFolder scratch, SourceOpener sources, byte[] stored) {
         super(scratch, sources, new DataNotes(line -> {}));
         this.stored = stored.clone();
-        this.options = new LegacyOptions(sources.options(), Preprocessing.from(Map.of(Preprocessing.FILE, stored)));
-        require(sources.splitting().equals(SplitOptions.RANDOM) && options.existed());
-    }
+        this.parsed = Preprocessing.from(Map.of(Preprocessing.FILE, stored));
+ require(sources.splitting().equals(SplitOptions.RANDOM));
+}
 
     @Override
     public DataAnalysis analyze(Path path, Supplier<Path> pretrained, TextUse textUse) {
-        require(textUse == TextUse.ALONE && options.matchColumnNames());
+        require(textUse == TextUse.ALONE );
         Map<String, byte[]> files = new HashMap<>(Map.of(Preprocessing.FILE, stored));
-        if (options.stored().input() instanceof TextInput text) {
-            var model = new PretrainedModel(pretrained.get());
-            files.put(ModelHub.TOKENIZER, model.tokenizer());
-            sizeMatches = text.maxTokens() == sources.maxTokens(model.maxTokens());
+        if (parsed.input() instanceof TextInput) {
+            files.put(ModelHub.TOKENIZER, new PretrainedModel(pretrained.get()).tokenizer());
         }
-        DataAnalysis data = super.analyze(path, files);
-        if (options.stored().input() instanceof Preprocessing.ImageInput image) {
-            sizeMatches = image.size().equals(sources.imageGrid(path));
-        }
-        require(options.explainUnreadColumns(data.source));
-        return data;
-    }
+        return super.analyze(path, files);
+}
 
     @Override
     public DataAnalysis analyze(Path path, Map<String, byte[]> preprocessing) {
@@ -61,13 +52,13 @@ final class LegacyImporter extends DataImporter {
 
     @Override
     public DataAnalysis analyzeUnlabelled(Path path) {
-        require(options.stored().task() == LearningTask.EMBEDDING);
+        require(parsed.task() == LearningTask.EMBEDDING);
         return analyze(path, () -> path);
     }
 
     @Override
     public DataAnalysis analyzeCorpus(Path path, Supplier<PretrainedDecoder> pretrained) {
-        require(options.stored().input() instanceof CorpusInput);
+        require(parsed.input() instanceof CorpusInput);
         return super.analyzeCorpus(path, () -> pretrained.get().withoutSamplingDefaults());
     }
 
@@ -76,15 +67,10 @@ final class LegacyImporter extends DataImporter {
         throw otherRun();
     }
 
-    @Override
-    public DataAnalysis fit(DataAnalysis data, int[] shape) {
-        sizeMatches |= shape.length > 0 && (shape[shape.length - 1] != 0 || shape[0] == 1 || shape[0] == 3);
-        return super.fit(data, shape);
-    }
 
     @Override
     ImportedData split(DataAnalysis data, Optional<Path> test, long seed, SetSizes sizes) {
-        require(sizeMatches && !sizes.shared());
+        require( !sizes.shared());
         return splitter(data, test, seed, sizes).splitOffFirst();
     }
 

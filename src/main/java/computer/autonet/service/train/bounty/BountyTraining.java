@@ -20,7 +20,6 @@ import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.StakeReuse;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
@@ -33,7 +32,6 @@ import computer.autonet.service.train.TrainingOutcome;
 import computer.autonet.service.train.plan.TrainingInputs;
 import computer.autonet.service.train.record.ModelDelivery;
 import computer.autonet.service.train.run.EmbeddedNetwork;
-import computer.autonet.service.train.run.NetworkTraining;
 import computer.autonet.service.train.run.OwnerPayments;
 import computer.autonet.service.train.run.ProjectLauncher;
 import computer.autonet.service.train.run.TrainWorkflow;
@@ -56,6 +54,7 @@ public record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
 
     /** Only reads from the network. Without one, it assumes default protocol parameters. */
     public TrainingOutcome.Estimate estimate(Optional<Session> session) {
+        session.ifPresent(open -> open.await(open.client().requireCurrentRules()));
         Law law = session.map(BountyTraining::law).orElseGet(EmbeddedNetwork::defaultLaw);
         var preview = BountyPreview.of(readOffer(law), law, workflow);
         preview.report(workflow.listener());
@@ -81,6 +80,7 @@ public record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
         earlier.ifPresent(
                 id -> listener.line("resuming   the bounty with the same rows and options; nothing is paid twice"));
         ProcessId project = earlier.orElseGet(() -> {
+ session.await(session.client().requireCurrentRules());
             Stream.concat(Stream.of(offer), previous.stream())
                     .flatMap(read -> payments.projects(read::sharesRowsWith).stream())
                     .forEach(other -> requireSecretRows(launcher, other));
@@ -120,20 +120,18 @@ public record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
     }
 
     private static Law law(Session session) {
-        Law law = session.await(session.client().law());
-        NetworkTraining.require(RulesFeature.BOUNTIES, law, "--bounty");
-        return law;
+        return session.await(session.client().law());
     }
 
     private BountyOffer readOffer(Law law) {
         return BountyOffer.read(workflow, settings.get(TrainOption.DATA), settings, law);
     }
 
-    /** The offer as release 0.6 read it, by which its bounties are found. Empty if it could not read these rows. */
+    /** The offer as release 0.6 read it, by which its bounties are found: even a finished one has published the test rows. Empty if it could not read these rows. */
     private Optional<BountyOffer> readAsBefore(DataImporter reading, Law law) {
-        var silent = new TrainWorkflow(TrainingListener.NONE, reading, workflow.trainer(), workflow.locations());
+        
         try {
-            return Optional.of(BountyOffer.read(silent, settings.get(TrainOption.DATA), settings, law));
+            return Optional.of(BountyOffer.read(workflow.silent(reading), settings.get(TrainOption.DATA), settings, law));
         } catch (DataException | TrainingException | UserError otherData) {
             return Optional.empty();
         }

@@ -48,6 +48,7 @@ public record TrainingOffer(
         boolean confidential) {
     public static final int ATTEMPTS = 3;
     private static final int FINGERPRINT_DIGITS = 16;
+    private static final int COMMAND_DIGITS = 8;
 
     /** An offer whose models are public. */
     public TrainingOffer(
@@ -59,9 +60,6 @@ public record TrainingOffer(
         this(budget, members, phases, reference, challenges, false);
     }
 
-    public TrainingOffer withPublicModels() {
-        return new TrainingOffer(budget, members, phases, reference, challenges, false);
-    }
 
     public boolean isLocal() {
         return reference.isEmpty();
@@ -91,6 +89,11 @@ public record TrainingOffer(
                 .hash()
                 .toHex()
                 .substring(0, FINGERPRINT_DIGITS);
+    }
+
+    /** The fingerprint of a command that makes this offer, for its projects' names. */
+    public String commandTag(Hash command) {
+        return tag(command).substring(0, COMMAND_DIGITS);
     }
 
     /** Stands for the job's data before it is uploaded. The rules do not look at the ids. */

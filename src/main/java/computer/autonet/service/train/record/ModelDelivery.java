@@ -307,8 +307,8 @@ public record ModelDelivery(Session session, Trainer trainer, TrainingListener l
         }
         if (inputs.source().isEmpty()) {
             listener.note(
-                    "the project was not created from this directory or --data-dir, so verify cannot train this model again;"
-                            + " run --resume where the project was created");
+                    "this directory or --data-dir has no note of the project's files, so verify cannot train this model again;"
+                            + " run --resume where the project was created, or add it to the command of a local run");
             return Provenance.of(Provenance.Origin.DOWNLOAD);
         }
         Source source = inputs.source().get();

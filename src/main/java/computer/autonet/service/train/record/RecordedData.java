@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,6 +50,12 @@ public record RecordedData(
         List<String> shards,
         String validation) {
     private static final List<ReaderRevision> READERS = List.of(ReaderRevision.values());
+
+    /** The options that decide a job, besides the {@link RecordedOptions}, which leave out a local model. */
+    private static final List<TrainOption<?>> SCHEDULE = List.of(
+            TrainOption.MODEL, TrainOption.SEED, TrainOption.STEPS, TrainOption.BATCH, TrainOption.SOLVERS, TrainOption.COORDINATORS,
+            TrainOption.ROUNDS, TrainOption.LEARNING_RATE, TrainOption.SAMPLES, TrainOption.SEARCH, TrainOption.NO_FORCED_ERRORS,
+            TrainOption.AGGREGATION, TrainOption.PROPOSERS);
 
     /** An in-toto resource descriptor whose name is an {@link InputRole}. Only a base model on the Hub has a URI. */
     record Input(
@@ -140,6 +147,22 @@ public record RecordedData(
                 localSplit,
                 shards,
                 validation);
+    }
+
+    /**
+     * Identifies a command by its files and its given options. Unlike a job's fingerprint, it does not depend on how a release reads
+     * them, or on its defaults (LEARN-18).
+     */
+    public Hash commandFingerprint(TrainSettings given) {
+        var command = new StringBuilder("autonet/train-command/1 " + RecordedOptions.write(given));
+        SCHEDULE.stream().filter(given::has)
+                .forEach(option -> command.append(' ').append(option.flag()).append('=').append(given.get(option)));
+        for (InputRole role : localInputs()) {
+            if (role != InputRole.BASE && role != InputRole.PROBE && (role != InputRole.TEST || hasRewards())) {
+                command.append(' ').append(role.label()).append(new TreeMap<>(input(role).orElseThrow().digest()));
+            }
+        }
+        return Hash.digest(command.toString());
     }
 
     ReaderRevision reader() {

@@ -29,15 +29,9 @@ record AccountCache(Path folder) {
      *
      * @param projects ids by the keys of their names
      * @param paid ATN by project hash
-     * @param legacy sizes by blob id
+     * @param commands fingerprints by the keys of the projects' names
      */
-    record Summary(
-            long entries,
-            String head,
-            boolean legacyLaw,
-            Map<String, String> projects,
-            Map<String, String> paid,
-            Map<String, Integer> legacy) {}
+    record Summary(long entries, String head, Map<String, String> projects, Map<String, String> paid, Map<String, String> commands) {}
 
     static AccountCache ofUser() {
         return new AccountCache(UserCache.folder().resolve("accounts"));

@@ -14,7 +14,6 @@ import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.dao.DaoCommand;
 import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.protocol.dao.ProjectMeasures;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.proposal.ProposalState;
@@ -36,6 +35,8 @@ import java.util.stream.Stream;
 
 /** {@code train --circle}: uploads an order and proposes it to an organisation, once. The launcher's key is the proposer's. */
 final class CircleTraining {
+    private static final String TITLE = "Training: ";
+
     private final TrainWorkflow workflow;
     private final TrainSettings settings;
     private final ProjectLauncher launcher;
@@ -52,10 +53,6 @@ final class CircleTraining {
         session = launcher.session();
         listener = workflow.listener();
         proposer = launcher.owner().identity();
-        NetworkTraining.require(
-                RulesFeature.ORGANISATION_PROJECTS,
-                session.await(session.client().law()),
-                "--circle");
         circle = session.process(Kind.DAO, settings.get(TrainOption.CIRCLE));
         state = session.created(circle, DaoState.Founded.class)
                 .orElseThrow(() -> new UserError("NO_SUCH_PROCESS", "there is no " + circle, "see dao list"));
@@ -82,14 +79,7 @@ final class CircleTraining {
                 .toList();
     }
 
-    boolean hasProposals() {
-        return state.proposals().values().stream()
-                .anyMatch(tabled -> tabled.author().equals(proposer));
-    }
 
-    boolean isProposed(TrainingOrder order, TrainingOffer offer) {
-        return find(suffix(order, offer)).isPresent();
-    }
 
     private static String suffix(TrainingOrder order, TrainingOffer offer) {
         return " (" + offer.tag(order.fingerprint()) + ")";
@@ -101,7 +91,7 @@ final class CircleTraining {
         if (earlier.isPresent()) {
             listener.info("resuming   your proposal with the same data and options; nothing is paid twice");
         }
-        TrainingProposal proposal = earlier.orElseGet(() -> propose(prepared.order(), offer, suffix));
+        TrainingProposal proposal = earlier.orElseGet(() -> propose(prepared.order(), offer, suffix, offer.commandTag(prepared.command(settings))));
         prepared.inputs()
                 .source()
                 .ifPresent(source ->
@@ -153,8 +143,19 @@ final class CircleTraining {
                 .isPresent();
     }
 
-    private TrainingProposal propose(TrainingOrder order, TrainingOffer offer, String suffix) {
+    /** The projects that the proposer's orders have created. */
+    private Stream<ProcessId> orderedProjects() {
+        return state.proposals().values().stream()
+                .filter(tabled -> tabled.author().equals(proposer) && tabled.title().startsWith(TITLE))
+                .flatMap(tabled -> new TrainingProposal(session, tabled.proposal()).outcome().flatMap(ProposalState.Closed::created).stream())
+                .filter(created -> created.kind() == Kind.PROJECT);
+    }
+
+    private TrainingProposal propose(TrainingOrder order, TrainingOffer offer, String suffix, String fingerprint) {
         listener.status("checking the terms");
+        orderedProjects()
+                .filter(project -> ProjectName.parse(launcher.awaitCreation(project).terms().name()).mayBelongTo(fingerprint))
+                .forEach(launcher::requireFinished);
         boolean waits = settings.has(TrainOption.WAIT_FOR_WORKERS);
         TrainingQuote quote = launcher.quote(order, offer, waits);
         launcher.requireFeasible(quote, waits);
@@ -176,10 +177,10 @@ final class CircleTraining {
         BlobCipher cipher = launcher.modelCipher(data.access(owner));
         launcher.uploadModels(order.models(), cipher, ModelCache.ofUser());
         ProjectTerms terms = quote.terms(
-                new ProjectName(settings.title(), order.names(offer).get(0)).stored(), order.first(), data, cipher);
+                new ProjectName(settings.title(), order.names(offer).get(0), Optional.of(fingerprint)).stored(), order.first(), data, cipher);
         var measure = new Alternative("", List.of(ProjectMeasures.order(circle, terms, quote.cost())));
         var command = new DaoCommand.Propose(
-                "Training: " + ProjectName.displayOrKind(terms) + suffix, "", "", List.of(measure));
+                TITLE + ProjectName.displayOrKind(terms) + suffix, "", "", List.of(measure));
         listener.status("creating the proposal");
         return new TrainingProposal(
                 session,

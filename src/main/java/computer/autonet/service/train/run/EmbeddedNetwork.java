@@ -14,6 +14,7 @@ import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.port.file.WorkingFolder;
+import computer.autonet.port.training.ProjectName;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.NativeBulk;
@@ -22,24 +23,23 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.TaskProposers;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.service.local.EmbeddedHost;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.plan.TrainingOffer;
 import computer.autonet.service.train.plan.TrainingOrder;
 import computer.autonet.support.DaemonThreads;
-import computer.autonet.support.UserError;
 import computer.autonet.terminal.Session;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,8 +48,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** A private network with every role, inside this JVM. Its keys are well known, so it opens no gateway. */
 public final class EmbeddedNetwork implements AutoCloseable {
@@ -68,15 +66,17 @@ public final class EmbeddedNetwork implements AutoCloseable {
     /** Parameters times rounds, where each tree is sent only once. Smaller jobs do not repay loading the native cipher. */
     private static final int NATIVE_SEALING_SIZE = 100_000;
 
-    /** The rules version of a run whose marker names none. */
-    private static final int FIRST_RULES_VERSION = 2;
 
     private record LocalWorker(Role role, SigningKey key) {}
+
+    private record Staff(int solvers, int coordinators, Optional<TaskProposers> proposers) {}
 
     private final List<LocalWorker> workers = new ArrayList<>();
     private final ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
     private final RunTimer timer = new RunTimer();
-    private final TrainingOrder order;
+    /** Empty if it continues a journal without its command. */
+    private final Optional<TrainingOrder> order;
+
     private final EmbeddedHost host;
     private final Session session;
     private final Function<Role, WorkEngine> engineFor;
@@ -93,22 +93,37 @@ public final class EmbeddedNetwork implements AutoCloseable {
             Function<Role, Trainer> trainers,
             WorkListener events,
             BiFunction<Path, Genesis, EmbeddedHost> hosts) {
+        this(
+                RunFolder.claim(folder, order.fingerprint(), Optional.empty()),
+                Optional.of(order),
+                new Staff(order.first().solvers(), order.first().coordinators(), order.first().proposers()),
+                trainers, events, hosts);
+    }
+
+    /** Opens a run whose journal has a project with these terms. */
+    EmbeddedNetwork(RunFolder run, ProjectTerms terms, Function<Role, Trainer> trainers, WorkListener events) {
+        this(
+                run,
+                Optional.empty(),
+                new Staff(terms.solvers(), terms.coordinators(), terms.ownerData().flatMap(OwnerData::taskProposers)),
+                trainers, events, EmbeddedHost::open);
+    }
+
+    private EmbeddedNetwork(
+            RunFolder run, Optional<TrainingOrder> order, Staff staff, Function<Role, Trainer> trainers, WorkListener events,
+            BiFunction<Path, Genesis, EmbeddedHost> hosts) {
         this.order = order;
-        add(Role.SOLVER, order.first().solvers());
-        add(Role.COORDINATOR, order.first().coordinators());
+        add(Role.SOLVER, staff.solvers());
+        add(Role.COORDINATOR, staff.coordinators());
         add(Role.AGGREGATOR, 1);
-        order.first().proposers().ifPresent(terms -> add(Role.PROPOSER, terms.proposers()));
-        Hash fingerprint = order.fingerprint();
-        int rulesVersion = claim(folder, fingerprint);
+        staff.proposers().ifPresent(terms -> add(Role.PROPOSER, terms.proposers()));
+        Path folder = run.path();
         WorkingFolder.protect(folder);
-        long rounds = order.schedule().totalRounds();
-        if (order.jobs().stream()
-                .anyMatch(job -> job.initial().manifest().parameterCount() * (job.growsTrees() ? 1 : rounds)
-                        >= NATIVE_SEALING_SIZE)) {
+        if (order.map(EmbeddedNetwork::repaysNativeCipher).orElse(true)) {
             // Java's cipher gives the same bytes, so nothing has to wait for the library.
             DaemonThreads.start("autonet-cipher", NativeBulk::useForSealing);
         }
-        host = hosts.apply(folder, genesis(fingerprint, rulesVersion));
+        host = hosts.apply(folder, genesis(run));
         session = new Session(host.api(), new HostPort("localhost", 0), PATIENCE, () -> {});
         var store = new WorkFolder(folder.resolve("work"));
         var client = new NetworkClient(host.api(), Witness.NONE, timer);
@@ -122,6 +137,12 @@ public final class EmbeddedNetwork implements AutoCloseable {
                 .toList());
     }
 
+    private static boolean repaysNativeCipher(TrainingOrder order) {
+        long rounds = order.schedule().totalRounds();
+        return order.jobs().stream()
+                .anyMatch(job -> job.initial().manifest().parameterCount() * (job.growsTrees() ? 1 : rounds) >= NATIVE_SEALING_SIZE);
+    }
+
     private void add(Role role, int count) {
         for (int i = 1; i <= count; i++) {
             workers.add(new LocalWorker(role, key(role.label() + "-" + i)));
@@ -132,56 +153,23 @@ public final class EmbeddedNetwork implements AutoCloseable {
         return Ed25519Key.ofSeed(Hash.digest("autonet/train/" + name).toArray());
     }
 
-    /** Reserves the folder for the job, and returns the run's rules version: a resumed run keeps the one it started with. */
-    private static int claim(Path folder, Hash fingerprint) {
-        OptionalInt started = startedVersion(folder, fingerprint);
-        if (started.isPresent()) {
-            return started.getAsInt();
-        }
-        try (Stream<Path> files = Files.list(Files.createDirectories(folder))) {
-            if (files.findAny().isPresent()) {
-                throw new UserError(
-                        "DATA_DIR_IN_USE",
-                        folder + " holds another training run or other files",
-                        "use the same data and options, or another --data-dir");
-            }
-            Files.createFile(marker(folder, fingerprint, RulesFeature.LATEST_VERSION));
-            return RulesFeature.LATEST_VERSION;
-        } catch (IOException e) {
-            throw new UserError("DATA_DIR_UNUSABLE", folder + " cannot be written", "name another --data-dir", e);
-        }
-    }
 
-    /** Whether the folder holds a run of that job. */
-    static boolean holds(Path folder, Hash fingerprint) {
-        return startedVersion(folder, fingerprint).isPresent();
-    }
 
-    private static OptionalInt startedVersion(Path folder, Hash fingerprint) {
-        return IntStream.rangeClosed(FIRST_RULES_VERSION, RulesFeature.LATEST_VERSION)
-                .filter(version -> Files.exists(marker(folder, fingerprint, version)))
-                .findFirst();
-    }
 
-    /** The marker is an empty file, so a kill cannot leave it half written. */
-    private static Path marker(Path folder, Hash fingerprint, int rulesVersion) {
-        return folder.resolve(
-                "job-" + fingerprint.brief() + (rulesVersion == FIRST_RULES_VERSION ? "" : "-rules-" + rulesVersion));
-    }
 
     /** The protocol parameters of a new network. */
     public static Law defaultLaw() {
         return Law.FIRST.with(Parameter.RULES_VERSION, RulesFeature.LATEST_VERSION);
     }
 
-    private Genesis genesis(Hash fingerprint, int rulesVersion) {
+    private Genesis genesis(RunFolder run) {
         SortedMap<Identity, Amount> allocations = new TreeMap<>();
         allocations.put(OWNER.identity(), FUNDS);
         workers.forEach(worker -> allocations.put(worker.key().identity(), FUNDS));
         Law law =
-                Law.FIRST.with(Parameter.RULES_VERSION, rulesVersion).with(Parameter.BEACON_TIME, PATIENCE.toMillis());
+                Law.FIRST.with(Parameter.RULES_VERSION, run.rulesVersion()).with(Parameter.BEACON_TIME, PATIENCE.toMillis());
         return new Genesis(
-                "train-" + fingerprint.brief(),
+                "train-" + run.job(),
                 law,
                 1,
                 allocations,
@@ -196,6 +184,7 @@ public final class EmbeddedNetwork implements AutoCloseable {
     }
 
     List<ProcessId> start(TrainingListener listener, Optional<String> title) {
+        TrainingOrder order = this.order.orElseThrow();
         var offer = new TrainingOffer(
                 Amount.ofTokens(REWARD_ATN * order.schedule().totalRounds()),
                 List.of(),
@@ -205,6 +194,14 @@ public final class EmbeddedNetwork implements AutoCloseable {
         List<ProcessId> projects = launcher(listener).launch(order, offer, title, true);
         projects.forEach(this::staff);
         return projects;
+    }
+
+    /** Starts all participants of the journal's project with these terms. */
+    ProcessId resume(ProjectTerms terms) {
+        ProcessId project = new OwnerPayments(session, OWNER.identity()).project(ProjectName.parse(terms.name()).key()).orElseThrow();
+        launcher(TrainingListener.NONE).awaitCreation(project);
+        staff(project);
+        return project;
     }
 
     public ProjectLauncher launcher(TrainingListener listener) {

@@ -88,7 +88,7 @@ public record FeatureOptions(TrainSettings settings) {
 
     /** The folder of the features and of both journals. */
     Path folder() {
-        return settings.find(TrainOption.DATA_DIR).orElse(Path.of(".autonet"));
+        return settings.find(TrainOption.DATA_DIR).orElse(TrainWorkflow.Locations.DEFAULT_FOLDER);
     }
 
     public BatchOrder order(SigningKey buyer) {

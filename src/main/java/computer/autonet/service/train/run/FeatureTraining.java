@@ -11,7 +11,6 @@ import computer.autonet.engine.batch.FramedPieces;
 import computer.autonet.engine.batch.PieceFormat;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.ml.data.Cancellation;
-import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.MarketModelLoader;
@@ -36,7 +35,6 @@ import computer.autonet.service.train.plan.TrainingOrder;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
@@ -46,7 +44,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Buys the features of each distinct row, and then runs the usual local training on them (FUNC-06). */
 public record FeatureTraining(
@@ -64,10 +61,8 @@ public record FeatureTraining(
 
     public TrainingOutcome.Trained run(Path source) throws IOException, InterruptedException {
         var planner = JobPlanner.local(options.local());
-        TrainWorkflow.Prepared prepared = workflow.currentOrPrevious(
-                reading -> reading.prepare(source, planner, JobPlanner.Scaling.ON),
-                earlierRevisions(),
-                this::isStarted);
+        TrainWorkflow.Prepared prepared = workflow.prepare(source, planner, JobPlanner.Scaling.ON);
+        RunFolder.requireNoneUnfinished(RunFolder.entries(options.folder()), prepared.order().fingerprint(), prepared.command(planner.settings()));
         workflow.requireReplaceable(prepared.inputs());
         SavedModel initial = prepared.order().first().initial();
         BaseFunctions.Encoder encoder = BaseFunctions.frozenEncoder(initial)
@@ -104,39 +99,15 @@ public record FeatureTraining(
         }
     }
 
-    /** Those that have left a training or a purchase in the folder. Another reading can have other features. */
-    private List<ReaderRevision> earlierRevisions() {
-        return Stream.concat(
-                        new EarlierPurchases(order).exist() ? Stream.of(ReaderRevision.FIFTH) : Stream.empty(),
-                        LegacyRuns.revisionsBelow(options.folder()).stream())
-                .distinct()
-                .toList();
-    }
 
-    /** Whether the training has a journal, or an earlier release has begun to buy its features. */
-    private boolean isStarted(TrainingOrder training) {
-        Optional<BaseFunctions.Encoder> frozen =
-                BaseFunctions.frozenEncoder(training.first().initial());
-        if (frozen.isEmpty()) {
-            return false;
-        }
-        BaseFunctions.Encoder encoder = frozen.get();
-        try (var rows = new RowSpool()) {
-            Path file = featureFile(encoder, training.first().data(), rows);
-            if (FeatureFile.isComplete(file, rows.count(), encoder.width())) {
-                try (var features = new FeatureFile(file, encoder.width())) {
-                    return EmbeddedNetwork.holds(journal(training, features), training.fingerprint());
-                }
-            }
-            var earlier = new EarlierPurchases(order);
-            if (!earlier.exist()) {
-                return false;
-            }
-            try (Session session = options.settings().get(TrainOption.GATEWAY).get()) {
-                return earlier.include(session, work(encoder, rows), rows);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** LEARN-18: an earlier release may have read the same files as other rows. */
+    private void requireNoOtherPurchase(Session session, SoldWork work, RowSpool rows) {
+        var earlier = new EarlierPurchases(order);
+        if (earlier.exist() && !earlier.include(session, work, rows)) {
+            throw new UserError(
+                    "RUN_UNFINISHED",
+                    "an earlier release left a purchase of other features unfinished in " + options.folder() + ", so nothing was paid",
+                    "continue it with its command and that release's defaults, such as --max-tokens 128; or delete its job-* folder");
         }
     }
 
@@ -171,8 +142,10 @@ public record FeatureTraining(
         }
         workflow.listener().status("buying the features");
         try (Session session = options.settings().get(TrainOption.GATEWAY).get()) {
-            JsonNode purchase = JSON.readTree(new BatchPurchase(session, order, workflow.listener()::relay)
-                    .buy(work(encoder, rows), rows, bought -> FeatureFile.write(file, bought))
+            SoldWork work = work(encoder, rows);
+ requireNoOtherPurchase(session, work, rows);
+ JsonNode purchase = JSON.readTree(new BatchPurchase(session, order, workflow.listener()::relay)
+                    .buy(work, rows, bought -> FeatureFile.write(file, bought))
                     .json());
             workflow.listener()
                     .line(

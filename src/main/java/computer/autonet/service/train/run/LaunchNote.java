@@ -16,17 +16,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Keeps what a network's project has read on the owner's machine, so that {@code train --resume} can write a complete record. A finished
+ * Keeps what a project has read on the owner's machine, so that {@code train --resume} can write a complete record. A finished
  * project can be resumed at any time, so only the owner deletes the file. It does not grow; docs/models/verify.md has its size.
  */
 record LaunchNote(Path file) {
     private static final int MAX_BYTES = 4 << 20;
 
     static LaunchNote of(TrainWorkflow.Locations locations, ProcessId project) {
-        return new LaunchNote(locations
-                .dataDir()
-                .orElse(Path.of(".autonet"))
-                .resolve("inputs-" + project.hash().toHex() + ".json"));
+        return in(locations.dataDir().orElse(TrainWorkflow.Locations.DEFAULT_FOLDER), project);
+    }
+
+    static LaunchNote in(Path folder, ProcessId project) {
+        return new LaunchNote(folder.resolve("inputs-" + project.hash().toHex() + ".json"));
     }
 
     /** The project is already paid for, so a failure is only reported. */

@@ -3,19 +3,15 @@ package computer.autonet.service.train.run;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
-import computer.autonet.ml.data.ReaderRevision;
-import computer.autonet.ml.data.dataset.advice.InheritedValues;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelTiming;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.TrainingOutcome;
-import computer.autonet.service.train.plan.AutoEncoderChoice;
 import computer.autonet.service.train.plan.JobPlanner;
 import computer.autonet.service.train.plan.KnownWorkers;
 import computer.autonet.service.train.plan.MachineSpeed;
@@ -28,52 +24,36 @@ import computer.autonet.service.train.plan.TrainingQuote;
 import computer.autonet.service.train.search.SearchDefaults;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.support.Plural;
-import computer.autonet.support.UserError;
 import computer.autonet.terminal.CourtChoice;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Orders a training from a network that others run, or estimates it. */
 public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings, List<Identity> members) {
 
     public TrainingOutcome run(Session session, SigningKey owner) throws IOException, InterruptedException {
-        return settled(() -> session.await(session.client().law())).runSettled(session, owner);
-    }
-
-    private AutoEncoderChoice encoderChoice() {
-        return new AutoEncoderChoice(workflow, data, settings);
-    }
-
-    private NetworkTraining settled(Supplier<Law> law) {
-        return new NetworkTraining(workflow, data, encoderChoice().settle(law), members);
-    }
-
-    private TrainingOutcome runSettled(Session session, SigningKey owner) throws IOException, InterruptedException {
         var launcher = new ProjectLauncher(session, owner, workflow.listener());
         if (settings.has(TrainOption.CIRCLE)) {
             var circle = new CircleTraining(workflow, settings, launcher);
             TrainingOffer offer = offer(session, circle.readers(members));
-            // Circles came with the fourth revision.
-            TrainWorkflow.Prepared prepared = workflow.currentOrPrevious(
-                    reading -> reading.prepare(data, new JobPlanner(settings), JobPlanner.Scaling.ON),
-                    differingRevisions(circle::hasProposals).stream()
-                            .filter(revision -> revision.isAtLeast(ReaderRevision.FOURTH))
-                            .toList(),
-                    order -> exists(offer, terms -> circle.isProposed(order, terms)));
-            refusePublicTwin(offer, terms -> circle.isProposed(prepared.order(), terms));
-            requireReplaceable(prepared);
-            return circle.run(prepared, offer);
+            return circle.run(prepare(), offer);
         }
-        TrainingOffer offer = offer(session, members);
-        return new NetworkTraining(workflow, data, SearchDefaults.forLaunch(this, launcher, offer), members)
-                .run(launcher, offer);
+        return run(launcher, offer(session, members));
+    }
+
+    private TrainWorkflow.Prepared prepare() {
+        TrainWorkflow.Prepared prepared = workflow.prepare(data, planner(), JobPlanner.Scaling.ON);
+        if (!settings.has(TrainOption.DETACH)) {
+            workflow.requireReplaceable(prepared.inputs());
+        }
+        return prepared;
+    }
+
+    private JobPlanner planner() {
+        return new JobPlanner(SearchDefaults.onNetwork(settings));
     }
 
     private TrainingOffer offer(Session session, List<Identity> readers) {
@@ -91,20 +71,10 @@ public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings s
         TrainingListener listener = workflow.listener();
         Session session = launcher.session();
         SigningKey owner = launcher.owner();
-        TrainWorkflow.Prepared plain = workflow.earlierRun(
-                        data,
-                        new JobPlanner(settings),
-                        LegacyRuns.onNetwork(session, owner.identity()),
-                        order -> isLaunched(launcher, order, offer))
-                .orElseGet(() -> workflow.currentOrPrevious(
-                        reading -> prepare(reading, launcher, offer),
-                        differingRevisions(() -> new OwnerPayments(session, owner.identity()).hasProjects()),
-                        order -> isLaunched(launcher, order, offer)));
-        refusePublicTwin(offer, terms -> launcher.isLaunched(plain.order(), terms));
-        guardEarlierTableModel(launcher, plain.order(), offer);
-        requireReplaceable(plain);
-        List<ProcessId> projects =
-                launcher.launch(plain.order(), offer, settings.title(), settings.has(TrainOption.WAIT_FOR_WORKERS));
+        TrainWorkflow.Prepared plain = prepare();
+        List<ProcessId> projects = launcher.launch(
+                plain.order(), offer, settings.title(), Optional.of(offer.commandTag(plain.command(settings))),
+                settings.has(TrainOption.WAIT_FOR_WORKERS));
         plain.inputs()
                 .source()
                 .ifPresent(source -> projects.forEach(
@@ -139,95 +109,6 @@ public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings s
                 : workflow.follow(session, project, prepared.inputs());
     }
 
-    /** A table model of an earlier reader may hold identifiers (DATA-43). {@code --from} has its own check. */
-    private void guardEarlierTableModel(ProjectLauncher launcher, TrainingOrder order, TrainingOffer offer) {
-        if (settings.has(TrainOption.FROM)
-                || !InheritedValues.mayStoreRareValues(order.first().initial().preprocessing())) {
-            return;
-        }
-        String risk = "its model may hold identifiers and rare values";
-        launcher.completed(order, offer).ifPresent(project -> {
-            throw new UserError(
-                    "OPTIONS_INVALID",
-                    "an earlier release has already trained this as " + project.brief() + ", and " + risk,
-                    "give another --seed to pay for a new model, or fetch that one with --resume " + project.brief());
-        });
-        workflow.listener().warning("an earlier release began this training, so %s; do not share its folder", risk);
-    }
-
-    private void requireReplaceable(TrainWorkflow.Prepared prepared) {
-        if (!settings.has(TrainOption.DETACH)) {
-            workflow.requireReplaceable(prepared.inputs());
-        }
-    }
-
-    /** Whether the order was launched with this offer, or with its public twin. */
-    public boolean isLaunched(ProjectLauncher launcher, TrainingOrder order, TrainingOffer offer) {
-        return exists(offer, terms -> launcher.isLaunched(order, terms));
-    }
-
-    private boolean exists(TrainingOffer offer, Predicate<TrainingOffer> isOrdered) {
-        return isOrdered.test(offer) || hasPublicTwin(offer, isOrdered);
-    }
-
-    /** Up to release 0.6 the same command ordered public models. */
-    private boolean hasPublicTwin(TrainingOffer offer, Predicate<TrainingOffer> isOrdered) {
-        return offer.confidential()
-                && !settings.has(TrainOption.CONFIDENTIAL)
-                && isOrdered.test(offer.withPublicModels());
-    }
-
-    private void refusePublicTwin(TrainingOffer offer, Predicate<TrainingOffer> isOrdered) {
-        if (hasPublicTwin(offer, isOrdered) && !isOrdered.test(offer)) {
-            throw new UserError(
-                    "CONSENT_MISSING",
-                    "you have already ordered this training with a model that anyone can read",
-                    "add --publish-model to continue that one without paying again");
-        }
-    }
-
-    /** The earlier revisions that may have ordered this command as another job. */
-    private List<ReaderRevision> differingRevisions(BooleanSupplier hasOrders) {
-        return Stream.concat(
-                        encoderChoice().differingRevisions().stream().filter(revision -> hasOrders.getAsBoolean()),
-                        workflow.differingRevisions(data, settings, revision -> hasOrders.getAsBoolean()).stream())
-                .toList();
-    }
-
-    /** A project that was launched before the network enacted rules version 3 keeps its terms. */
-    private TrainWorkflow.Prepared prepare(TrainWorkflow reading, ProjectLauncher launcher, TrainingOffer offer) {
-        Session session = launcher.session();
-        TrainWorkflow.Prepared prepared = reading.prepare(
-                data,
-                new JobPlanner(settings),
-                scaling(session.await(session.client().law())));
-        TrainingJob job = prepared.order().first();
-        var earlier =
-                new TrainingOrder(new JobPlanner(settings).job(job.initial(), job.data(), JobPlanner.Scaling.OFF));
-        return !prepared.order().isSearch() && isLaunched(launcher, earlier, offer)
-                ? new TrainWorkflow.Prepared(earlier, prepared.inputs())
-                : prepared;
-    }
-
-    private JobPlanner.Scaling scaling(Law law) {
-        if (settings.isConfidential()) {
-            require(RulesFeature.CONFIDENTIAL_PROJECTS, law, "--member without --publish-model");
-        }
-        if (settings.has(TrainOption.PROPOSERS)) {
-            require(RulesFeature.TASK_PROPOSERS, law, "--proposers");
-        }
-        if (settings.isSearch()) {
-            require(RulesFeature.SCALING, law, "--search");
-        }
-        return RulesFeature.SCALING.isEnacted(law) ? JobPlanner.Scaling.ON : JobPlanner.Scaling.OFF;
-    }
-
-    public static void require(RulesFeature feature, Law law, String option) {
-        feature.unlessEnacted(law, option).ifPresent(refusal -> {
-            throw new UserError(refusal.code().name(), refusal.detail(), refusal.remedy());
-        });
-    }
-
     private Optional<ChallengeTerms> challenges(Session session) {
         return new CourtChoice(settings.find(TrainOption.COURT), settings.find(TrainOption.CHALLENGE_WINDOW))
                 .terms(session, false, warning -> workflow.listener().warning("%s", warning));
@@ -243,9 +124,9 @@ public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings s
     }
 
     /** The order of the same command without a network. The data is read again only if that order may differ. */
-    private TrainingOrder localOrder(TrainingOrder onNetwork, TrainSettings networkSettings) {
+    private TrainingOrder localOrder(TrainingOrder onNetwork) {
         TrainingJob remote = onNetwork.first();
-        JobPlanner planner = JobPlanner.local(encoderChoice().settle(EmbeddedNetwork::defaultLaw));
+        JobPlanner planner = JobPlanner.local(settings);
         JobPlanner decided = planner.forFamily(
                 ModelFamily.named(remote.initial().manifest().family()),
                 workflow.importer().options().revision());
@@ -254,12 +135,8 @@ public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings s
         boolean differs = decided.hasLocalDefaults()
                 || mayHaveLargerShards
                 || decided.solvers() != remote.solvers()
-                || remote.mode() == TrainingJob.Mode.PLAIN
-                || !planner.settings().find(TrainOption.MODEL).equals(networkSettings.find(TrainOption.MODEL));
-        return differs
-                ? new TrainWorkflow(
-                                TrainingListener.NONE, workflow.importer(), workflow.trainer(), workflow.locations())
-                        .prepare(data, planner, JobPlanner.Scaling.ON)
+                ;
+        return differs ? workflow.silent(workflow.importer()).prepare(data, planner, JobPlanner.Scaling.ON)
                         .order()
                 : onNetwork;
     }
@@ -274,8 +151,8 @@ public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings s
     /** Only reads from the network. Without one, it assumes default protocol parameters and enough workers. */
     public TrainingOutcome.Estimate estimate(Optional<Session> session) {
         Law law = session.map(open -> open.await(open.client().law())).orElseGet(EmbeddedNetwork::defaultLaw);
-        var planner = new JobPlanner(SearchDefaults.onNetwork(encoderChoice().settle(() -> law)));
-        TrainingOrder order = workflow.prepare(data, planner, scaling(law)).order();
+        session.ifPresent(open -> open.await(open.client().requireCurrentRules()));
+        TrainingOrder order = workflow.prepare(data, planner(), JobPlanner.Scaling.ON).order();
         workflow.listener().status("timing this machine");
         MachineSpeed speed = MachineSpeed.measure(order.first(), workflow.trainer());
         Amount budget = settings.has(TrainOption.BUDGET)
@@ -295,7 +172,7 @@ public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings s
                 session.map(network -> KnownWorkers.on(network, law, known -> false))
                         .orElse(KnownWorkers.NONE),
                 law);
-        TrainingOrder local = localOrder(order, planner.settings());
+        TrainingOrder local = localOrder(order);
         MachineSpeed localSpeed = hasSameStep(local.first(), order.first())
                 ? speed
                 : MachineSpeed.measure(local.first(), workflow.trainer());

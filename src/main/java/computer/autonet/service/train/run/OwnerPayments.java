@@ -2,30 +2,24 @@ package computer.autonet.service.train.run;
 
 import computer.autonet.audit.LogSource;
 import computer.autonet.base.Amount;
-import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
-import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ProjectName;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.Session;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -35,12 +29,10 @@ import java.util.function.Predicate;
 public final class OwnerPayments {
     private final Map<String, ProcessId> projects = new HashMap<>();
     private final Map<Hash, Amount> paid = new HashMap<>();
-    private final Set<BlobRef> legacy = new LinkedHashSet<>();
+    private final Map<String, String> commands = new HashMap<>();
     private long entries;
     private String head = "";
 
-    /** Whether release aea9c0ea could read the law of the last entry. */
-    private boolean legacyLaw;
 
     public OwnerPayments(Session session, Identity owner) {
         this(
@@ -57,7 +49,7 @@ public final class OwnerPayments {
                         || !EntryCodec.read(account, part.get(0)).hash().toHex().equals(head))) {
             projects.clear();
             paid.clear();
-            legacy.clear();
+            commands.clear();
             entries = 0;
             part = logs.entries(account, 0);
         }
@@ -74,18 +66,17 @@ public final class OwnerPayments {
     private void restore(AccountCache.Summary summary) {
         entries = summary.entries();
         head = summary.head();
-        legacyLaw = summary.legacyLaw();
+        
         summary.projects().forEach((key, project) -> projects.put(key, ProcessId.parse(project)));
         summary.paid().forEach((project, tokens) -> paid.put(Hash.ofHex(project), Amount.parseTokens(tokens)));
-        summary.legacy().forEach((blob, size) -> legacy.add(new BlobRef(BlobId.ofHex(blob), size)));
-    }
+        commands.putAll(summary.commands());
+}
 
     private AccountCache.Summary summary() {
         var summary = new AccountCache.Summary(
-                entries, head, legacyLaw, new HashMap<>(), new HashMap<>(), new LinkedHashMap<>());
+                entries, head, new HashMap<>(), new HashMap<>(), commands);
         projects.forEach((key, project) -> summary.projects().put(key, project.toString()));
         paid.forEach((project, amount) -> summary.paid().put(project.toHex(), amount.toString()));
-        legacy.forEach(blob -> summary.legacy().put(blob.id().toString(), blob.size()));
         return summary;
     }
 
@@ -95,7 +86,6 @@ public final class OwnerPayments {
         }
         entries = entry.draft().slot() + 1;
         head = entry.hash().toHex();
-        entry.draft().law().ifPresent(law -> legacyLaw = !RulesFeature.SCALING.isEnacted(law));
         if (!(entry.draft().input() instanceof Input.Signed signed)) {
             return;
         }
@@ -104,21 +94,20 @@ public final class OwnerPayments {
             paid.computeIfPresent(transfer.to(), (project, sum) -> sum.plus(transfer.amount()));
         } else if (signed.command() instanceof AccountCommand.Create create
                 && create.founding() instanceof ProjectCommand.Found found) {
-            if (legacyLaw) {
-                LegacyRuns.preprocessingOf(found.terms()).ifPresent(legacy::add);
-            }
-            for (Event event : entry.draft().events()) {
+            ProjectName name = ProjectName.parse(found.terms().name());
+for (Event event : entry.draft().events()) {
                 if (event instanceof AccountEvent.Created created) {
-                    projects.put(ProjectName.parse(found.terms().name()).key(), created.process());
+                    projects.put(name.key(), created.process());
+ name.command().ifPresent(command -> commands.put(name.key(), command));
                     paid.put(created.process().hash(), create.amount());
                 }
             }
         }
     }
 
-    /** The preprocessing of the projects that release aea9c0ea may have created. */
-    List<BlobRef> legacyPreprocessing() {
-        return List.copyOf(legacy);
+    /** The projects that {@code train} created with this command's fingerprint, or with none. */
+    List<ProcessId> possiblyOf(String command) {
+        return projects(key -> new ProjectName(Optional.empty(), key, Optional.ofNullable(commands.get(key))).mayBelongTo(command));
     }
 
     /** The latest project whose name has that key. */

@@ -53,28 +53,24 @@ public record ProjectLauncher(Session session, SigningKey owner, TrainingListene
     private static final long POLL_MILLIS = 500;
     private static final long RECOUNT_MILLIS = 3_000;
 
-    /** Whether the same order and offer were launched before, and can be continued. */
-    boolean isLaunched(TrainingOrder order, TrainingOffer offer) {
-        return !find(order, order.names(offer), project -> !holds(project, ProjectLauncher::isAbandoned))
-                .isEmpty();
-    }
 
-    /** The project of a single training that was launched before, and has ended with its model. */
-    Optional<ProcessId> completed(TrainingOrder order, TrainingOffer offer) {
-        Predicate<ProjectState.Founded> hasModel =
-                state -> state.stage() instanceof Stage.Complete && !isAbandoned(state);
-        return order.isSearch()
-                ? Optional.empty()
-                : find(order, order.names(offer), project -> holds(project, hasModel)).stream()
-                        .findFirst();
-    }
 
     /** Returns the project of each job. Projects that exist keep their titles. */
     public List<ProcessId> launch(
             TrainingOrder order, TrainingOffer offer, Optional<String> title, boolean waitsForWorkers) {
+        return launch(order, offer, title, Optional.empty(), waitsForWorkers);
+    }
+
+    /** @param command the fingerprint that new projects get; empty on the embedded network, whose folder has it */
+    List<ProcessId> launch(
+            TrainingOrder order, TrainingOffer offer, Optional<String> title, Optional<String> command, boolean waitsForWorkers) {
         List<String> names = order.names(offer);
+        var payments = new OwnerPayments(session, owner.identity());
         List<ProcessId> projects =
-                new ArrayList<>(find(order, names, project -> continues(project, ProjectLauncher::isAbandoned)));
+                new ArrayList<>(find(order, names, payments));
+        if (projects.isEmpty()) {
+            command.map(payments::possiblyOf).orElse(List.of()).forEach(this::requireFinished);
+        }
         Optional<String> used = projects.isEmpty()
                 ? title
                 : ProjectName.parse(awaitCreation(projects.get(0)).terms().name())
@@ -102,7 +98,7 @@ public record ProjectLauncher(Session session, SigningKey owner, TrainingListene
                 uploadModels(order.models(), cipher, offer.isLocal() ? ModelCache.NONE : ModelCache.ofUser());
             }
             for (int index = projects.size(); index < names.size(); index++) {
-                String name = new ProjectName(used, names.get(index)).stored();
+                String name = new ProjectName(used, names.get(index), command).stored();
                 receipts.add(create(quote, quote.terms(name, order.jobs().get(index), data, cipher)));
             }
         }
@@ -114,6 +110,7 @@ public record ProjectLauncher(Session session, SigningKey owner, TrainingListene
 
     /** A starting node announces its workers one by one, so a shortage is recounted until their number stops growing. */
     TrainingQuote quote(TrainingOrder order, TrainingOffer offer, boolean acceptsShortage) {
+        session.await(session.client().requireCurrentRules());
         Law law = session.await(session.client().law());
         Predicate<KnownWorkers> suffice = known -> new TrainingQuote(order, offer, known, law).hasAmpleWorkers();
         var quote = new TrainingQuote(
@@ -171,12 +168,21 @@ public record ProjectLauncher(Session session, SigningKey owner, TrainingListene
     }
 
     /** The projects created so far. A single training starts anew if its owner closed it early or its last model was withdrawn. */
-    private List<ProcessId> find(TrainingOrder order, List<String> names, Predicate<ProcessId> isUsable) {
-        var payments = new OwnerPayments(session, owner.identity());
+    private List<ProcessId> find(TrainingOrder order, List<String> names, OwnerPayments payments) {
         return names.stream()
                 .flatMap(name -> payments.project(name).stream())
-                .filter(project -> order.isSearch() || isUsable.test(project))
+                .filter(project -> order.isSearch() || continues(project, ProjectLauncher::isAbandoned))
                 .toList();
+    }
+
+    /** LEARN-18: refuses a new order while this project, which may be the same command's, still runs. Bounties have their own check. */
+    void requireFinished(ProcessId project) {
+        if (holds(project, state -> state.terms().bounty().isEmpty() && !(state.stage() instanceof Stage.Complete))) {
+            throw new UserError(
+                    "RUN_UNFINISHED",
+                    project + " is unfinished, and an earlier release may have ordered it for this command, so nothing was paid",
+                    "get its model with train --resume " + project.brief() + ", or cancel it with project close " + project.brief());
+        }
     }
 
     /** Whether a repeated command continues its project. If not, nothing else would tell of that one's reports or ban (REPORT-10). */

@@ -5,19 +5,14 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.client.encryption.ProjectCiphers;
-import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
-import computer.autonet.ml.data.dataset.LearningTask;
+import computer.autonet.ml.data.dataset.advice.InheritedValues;
 import computer.autonet.ml.evaluation.LinearProbe;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.folder.Provenance;
 import computer.autonet.ml.model.llama.grpo.GrpoFamily;
-import computer.autonet.ml.selection.AutoModel;
 import computer.autonet.ml.selection.FamilyOption;
-import computer.autonet.ml.selection.LocalModelName;
-import computer.autonet.port.environment.EnvironmentException;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.EncodedExamples;
@@ -25,7 +20,6 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ProjectName;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
-import computer.autonet.port.training.TrainingException;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
@@ -62,34 +56,44 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** The steps of {@code train}: import the data, run or follow the project, and deliver the model. */
 public record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer trainer, Locations locations) {
     /** The user's {@code --out}, {@code --test}, {@code --data-dir} and {@code --probe}. */
     public record Locations(Path out, Optional<Path> test, Optional<Path> dataDir, Optional<Path> probe) {
+        static final Path DEFAULT_FOLDER = Path.of(".autonet");
+
         public static Locations of(TrainSettings settings) {
             return new Locations(
                     settings.get(TrainOption.OUT),
                     settings.find(TrainOption.TEST),
-                    settings.find(TrainOption.DATA_DIR),
+                    settings.resumedFolder().or(() -> settings.find(TrainOption.DATA_DIR)),
                     settings.find(TrainOption.PROBE));
         }
 
         /** Runs with different output folders get different journals, so they can run side by side. */
         public Path runFolder(Hash job) {
-            return dataDir.orElse(Path.of(
-                    ".autonet",
-                    "train-"
-                            + Hash.digest(job + " " + PathNames.portable(out.normalize()))
-                                    .brief()));
+            return dataDir.orElse(DEFAULT_FOLDER.resolve("train-" + Hash.digest(job + " " + PathNames.portable(out.normalize())).brief()));
+        }
+
+        /** The folders that may hold runs. */
+        List<Path> runFolders() {
+            return dataDir.map(List::of).orElseGet(() -> RunFolder.entries(DEFAULT_FOLDER));
         }
     }
 
-    public record Prepared(TrainingOrder order, ModelDelivery.LocalInputs inputs) {}
+    public record Prepared(TrainingOrder order, ModelDelivery.LocalInputs inputs) {
+        /** The fingerprint of the command with these options. */
+        Hash command(TrainSettings given) {
+            return inputs.source().orElseThrow().data().commandFingerprint(given);
+        }
+    }
+
+    /** The same steps with this importer, and without progress. */
+    public TrainWorkflow silent(DataImporter reader) {
+        return new TrainWorkflow(TrainingListener.NONE, reader, trainer, locations);
+    }
 
     public Prepared prepare(Path path, JobPlanner given, JobPlanner.Scaling scaling) {
         if (given.settings().hasRewards()) {
@@ -114,10 +118,7 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
         }
         var coverage = new DataCoverage(job);
         coverage.reportShare(listener, planner.settings().has(TrainOption.EPOCHS));
-        // Earlier runs are searched with this scaling off, and must not each be timed.
-        if (scaling == JobPlanner.Scaling.ON && importer.options().revision().isAtLeast(ReaderRevision.SIXTH)) {
-            coverage.reportEpochTime(listener, trainer);
-        }
+        coverage.reportEpochTime(listener, trainer);
         TrainingOrder order = !planner.settings().isSearch()
                 ? new TrainingOrder(job)
                 : SearchSpace.trials(planner.settings().get(TrainOption.SEARCH), job, read.variants(), planner);
@@ -154,96 +155,10 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
                 Optional.of(read));
     }
 
-    /**
-     * The run that an earlier release started for the same command, with that release's encoded data and defaults.
-     *
-     * @param candidates from {@link LegacyRuns}
-     */
-    Optional<Prepared> earlierRun(
-            Path path, JobPlanner planner, List<byte[]> candidates, Predicate<TrainingOrder> isStarted) {
-        if (planner.settings().isSearch()
-                || planner.settings().hasRewards()
-                || AutoModel.isChosen(LocalModelName.resolve(planner.settings().choice(), Path.of(".")))) {
-            return Optional.empty();
-        }
-        listener.status("looking for an earlier run");
-        Optional<Prepared> found = candidates.stream()
-                .flatMap(preprocessing -> prepareAsBefore(path, planner, preprocessing).stream())
-                .filter(prepared -> isStarted.test(prepared.order()))
-                .findFirst();
-        found.ifPresent(prepared -> listener.relay(LegacyRuns.NOTE));
-        return found;
-    }
 
-    /**
-     * Prepares the command with today's readers, unless an earlier release started it and prepared it differently.
-     *
-     * @param revisions those that may have started it; each costs another pass over the data
-     */
-    public Prepared currentOrPrevious(
-            Function<TrainWorkflow, Prepared> preparation,
-            List<ReaderRevision> revisions,
-            Predicate<TrainingOrder> isStarted) {
-        if (revisions.isEmpty()) {
-            return preparation.apply(this);
-        }
-        Supplier<Optional<Prepared>> started = () -> revisions.stream()
-                .flatMap(revision -> importer.earlierReadings(revision).stream())
-                .flatMap(reading -> previousRun(preparation, reading, isStarted).stream())
-                .findFirst();
-        Prepared current;
-        try {
-            current = preparation.apply(this);
-        } catch (DataException | TrainingException | EnvironmentException | UserError refused) {
-            return started.get().orElseThrow(() -> refused);
-        }
-        return isStarted.test(current.order()) ? current : started.get().orElse(current);
-    }
 
-    /** The earlier revisions that have runs, and may prepare this command differently for a network. All encode generated tasks alike, and those before the sixth images too. */
-    public List<ReaderRevision> differingRevisions(
-            Path path, TrainSettings settings, Predicate<ReaderRevision> hasRuns) {
-        boolean changedAfterThird = settings.has(TrainOption.TEXT)
-                || (settings.has(TrainOption.WEIGHT)
-                        && (settings.has(TrainOption.CLASS_WEIGHT) || settings.has(TrainOption.FROM)));
-        boolean changedAfterFourth = importer.options().task().equals(Optional.of(LearningTask.TAGS));
-        return Stream.of(ReaderRevision.FIFTH, ReaderRevision.FOURTH, ReaderRevision.THIRD, ReaderRevision.SECOND)
-                .filter(hasRuns)
-                .filter(revision -> !settings.has(TrainOption.ENVIRONMENT)
-                        && (revision == ReaderRevision.FIFTH || !importer.hasImages(path)))
-                .filter(revision -> revision == ReaderRevision.SECOND
-                        || revision == ReaderRevision.FIFTH
-                        || (revision == ReaderRevision.THIRD ? changedAfterThird : changedAfterFourth)
-                        || importer.isCorpus(path))
-                .toList();
-    }
 
-    private Optional<Prepared> previousRun(
-            Function<TrainWorkflow, Prepared> preparation, DataImporter reading, Predicate<TrainingOrder> isStarted) {
-        listener.status("looking for an earlier run");
-        Prepared previous;
-        try {
-            previous = preparation.apply(new TrainWorkflow(TrainingListener.NONE, reading, trainer, locations));
-        } catch (DataException | TrainingException | EnvironmentException | UserError otherData) {
-            return Optional.empty();
-        }
-        if (!isStarted.test(previous.order())) {
-            return Optional.empty();
-        }
-        listener.relay(LegacyRuns.NOTE);
-        previous.inputs().data().forEach(listener::relay);
-        return Optional.of(previous);
-    }
 
-    private Optional<Prepared> prepareAsBefore(Path path, JobPlanner planner, byte[] preprocessing) {
-        try {
-            return Optional.of(
-                    new TrainWorkflow(TrainingListener.NONE, importer.legacy(preprocessing), trainer, locations)
-                            .prepare(path, planner, JobPlanner.Scaling.OFF));
-        } catch (DataException | TrainingException | UserError otherData) {
-            return Optional.empty();
-        }
-    }
 
     private static String size(ModelManifest manifest) {
         return BoostedFamily.shapeOf(manifest)
@@ -255,10 +170,6 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
                 .orElseGet(() -> String.format(Locale.ROOT, "%,d trainable parameters", manifest.parameterCount()));
     }
 
-    private boolean hasJournal(TrainingOrder order) {
-        Hash fingerprint = order.fingerprint();
-        return EmbeddedNetwork.holds(locations.runFolder(fingerprint), fingerprint);
-    }
 
     /** Empty unless the model is a self-supervised encoder and this machine has images to measure it on. */
     private Optional<EncoderMonitor> monitor(SavedModel initial, long seed, Optional<EncodedExamples> heldOut) {
@@ -278,11 +189,8 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
     }
 
     public TrainingOutcome.Trained embedded(Path path, JobPlanner planner) throws IOException, InterruptedException {
-        Prepared prepared = earlierRun(path, planner, LegacyRuns.inFolders(locations.dataDir()), this::hasJournal)
-                .orElseGet(() -> currentOrPrevious(
-                        workflow -> workflow.prepare(path, planner, JobPlanner.Scaling.ON),
-                        LegacyRuns.revisions(locations.dataDir()),
-                        this::hasJournal));
+        Prepared prepared = prepare(path, planner, JobPlanner.Scaling.ON);
+        RunFolder.requireNoneUnfinished(locations.runFolders(), prepared.order().fingerprint(), prepared.command(planner.settings()));
         return embedded(prepared, planner);
     }
 
@@ -302,7 +210,8 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
 
     TrainingOutcome.Trained embedded(Prepared prepared, JobPlanner planner) throws IOException, InterruptedException {
         requireReplaceable(prepared.inputs());
-        Path folder = locations.runFolder(prepared.order().fingerprint());
+        Hash job = prepared.order().fingerprint();
+        Path folder = RunFolder.claim(locations.runFolder(job), job, Optional.of(prepared.command(planner.settings()))).path();
         listener.info("network    embedded, paid in test tokens; journal in " + folder);
         listener.status("starting the embedded network");
         var progress = new TrainingProgress(listener, System::currentTimeMillis);
@@ -313,15 +222,19 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
                 return search(network.launcher(listener), prepared, projects, progress, folder);
             }
             ProcessId project = projects.get(0);
-            Session session = network.session();
-            var follower = new ProjectFollower(
-                    session,
-                    project,
-                    listener,
-                    progress,
-                    "train again with other options, such as a smaller --learning-rate");
-            return deliver(session, watch(session, project, follower, prepared.inputs()), prepared.inputs(), folder);
+            prepared.inputs().source()
+                    .filter(source -> source.bought().isEmpty())
+                    .ifPresent(source -> LaunchNote.in(folder, project).save(source.data(), listener));
+            return followEmbedded(network.session(), project, prepared.inputs(), progress, folder);
         }
+    }
+
+    TrainingOutcome.Trained followEmbedded(
+            Session session, ProcessId project, ModelDelivery.LocalInputs inputs, TrainingProgress progress, Path folder)
+            throws IOException, InterruptedException {
+        var follower = new ProjectFollower(
+                session, project, listener, progress, "train again with other options, such as a smaller --learning-rate");
+        return deliver(session, watch(session, project, follower, inputs), inputs, folder);
     }
 
     /** Runs the launched trials to their end. Only the winner is measured on the test set. */
@@ -360,6 +273,12 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
     /** @param reader asked for a key only if the project is confidential */
     public TrainingOutcome.Trained resume(Session session, ProcessId project, Supplier<Optional<SigningKey>> reader)
             throws IOException, InterruptedException {
+        return follow(session, project, fetchInputs(session, project, reader, Provenance.Origin.NETWORK));
+    }
+
+    /** What a project and this machine's {@link LaunchNote} tell without the training data. */
+    ModelDelivery.LocalInputs fetchInputs(
+            Session session, ProcessId project, Supplier<Optional<SigningKey>> reader, Provenance.Origin origin) {
         ProjectCiphers ciphers = session.await(ProjectCiphers.unlock(
                 session.client(),
                 RoundPolicies.access(founded(session, project)).forModels(),
@@ -377,6 +296,7 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
                     "--resume cannot read --test for a project that learns from rewards",
                     "leave it out, or repeat the command that created the project");
         }
+        warnOfStoredValues(initial);
         ProjectTerms terms = terms(session, project);
         List<EncodedExamples> validation = ModelDelivery.fetchValidation(session, terms, ciphers.data(), listener);
         ModelDelivery.LocalInputs inputs =
@@ -384,14 +304,16 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
         var delivery = validation.isEmpty()
                 ? TrainingRecord.Delivery.RESUMED_WITHOUT_VALIDATION
                 : TrainingRecord.Delivery.RESUMED;
-        return follow(
-                session,
-                project,
-                LaunchNote.of(locations, project)
-                        .load()
-                        .map(data -> inputs.with(
-                                new ModelDelivery.Source(Provenance.Origin.NETWORK, data.resumedBy(this), delivery)))
-                        .orElse(inputs));
+        return LaunchNote.of(locations, project).load()
+                .map(data -> inputs.with(new ModelDelivery.Source(origin, data.resumedBy(this), delivery)))
+                .orElse(inputs);
+    }
+
+    /** DATA-43. */
+    void warnOfStoredValues(SavedModel initial) {
+        if (InheritedValues.mayStoreRareValues(initial.preprocessing())) {
+            listener.warning("an earlier release read this table, so the model may hold identifiers and rare values; do not share its folder");
+        }
     }
 
     /** What {@code --resume} measures its result on. */

@@ -66,12 +66,8 @@ class LegacyImportTest {
     }
 
     @Test
-    void otherOptionsDoNotResumeTheRun() {
+    void aSplitThatTheReleaseLackedIsRefused() {
         ReadOptions same = options("region", "weight");
-        for (ReadOptions other : List.of(options("region", ""), options("plan", "weight"), same.ignoring("age"))) {
-            assertThatThrownBy(() -> reimport("customers.csv", other, SplitOptions.RANDOM))
-                    .hasMessageContaining("other options");
-        }
         var grouped = new SplitOptions(Optional.empty(), Optional.of("plan"), Optional.empty());
         assertThatThrownBy(() -> reimport("customers.csv", same, grouped)).hasMessageContaining("other options");
     }

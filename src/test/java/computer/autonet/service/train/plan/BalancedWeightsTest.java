@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,12 +41,7 @@ class BalancedWeightsTest {
             Function<TrainWorkflow, TrainWorkflow.Prepared> preparation =
                     reading -> reading.prepare(data, planner, JobPlanner.Scaling.ON);
             assertThat(fraudToHonest(preparation.apply(workflow).order())).isCloseTo(50, within(0.001));
-            Predicate<TrainingOrder> started = order -> fraudToHonest(order) == 1;
-            List<ReaderRevision> revisions =
-                    workflow.differingRevisions(data, planner.settings(), ReaderRevision.THIRD::equals);
-            assertThat(workflow.currentOrPrevious(preparation, revisions, started)
-                            .order())
-                    .matches(started);
-        }
+            assertThat(fraudToHonest(preparation.apply(workflow.silent(workflow.importer().earlier(ReaderRevision.THIRD))).order())).isEqualTo(1);
+}
     }
 }

@@ -70,22 +70,9 @@ class LocalDefaultsTest {
     @ParameterizedTest
     @ValueSource(strings = {"--model=auto", "--model=mlp"})
     void learn16ARunOfTheLastReleaseContinuesWithItsThreeSolvers(String flag) {
-        var earlier = new TrainWorkflow(
-                TrainingListener.NONE,
-                workflow.importer().earlier(ReaderRevision.FIFTH),
-                workflow.trainer(),
-                workflow.locations());
-        TrainingOrder started = earlier.prepare(
-                        Path.of(TrainRuns.PENGUINS), PenguinOrders.flags(flag), JobPlanner.Scaling.ON)
-                .order();
+        TrainingOrder found = local(flag).apply(workflow.silent(workflow.importer().earlier(ReaderRevision.FOURTH))).order();
 
-        TrainingOrder found = workflow.currentOrPrevious(
-                        local(flag),
-                        List.of(ReaderRevision.FOURTH),
-                        order -> order.fingerprint().equals(started.fingerprint()))
-                .order();
-
-        assertThat(found.first().solvers()).isEqualTo(3);
+assertThat(found.first().solvers()).isEqualTo(3);
     }
 
     @ParameterizedTest
@@ -114,13 +101,9 @@ class LocalDefaultsTest {
         var flags = ParsedFlags.of("--label=species", "--encoding=cp1252");
 
         try (var named = new DataImporter(flags.reading(), flags.splitting(), note -> {})) {
-            var found = new TrainWorkflow(TrainingListener.NONE, named, workflow.trainer(), workflow.locations())
-                    .currentOrPrevious(
-                            local("--model=mlp"),
-                            List.of(ReaderRevision.FIFTH),
-                            order -> order.fingerprint().equals(started));
-
-            assertThat(found.order().fingerprint()).isEqualTo(started);
-        }
+            assertThat(named.earlierReadings(ReaderRevision.FIFTH))
+                    .map(reader -> local("--model=mlp").apply(workflow.silent(reader)).order().fingerprint())
+                    .contains(started);
+}
     }
 }

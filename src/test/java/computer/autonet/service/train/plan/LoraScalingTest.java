@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -96,12 +95,10 @@ class LoraScalingTest {
 
     @Test
     void aRunOfThePreviousReleaseKeepsPlainAveraging() {
-        Predicate<TrainingOrder> released = order -> optimiser(order.first()).equals(List.of(4_000, AVERAGING));
+        TrainingJob job = preparation.apply(workflow.silent(importer.earlier(ReaderRevision.SECOND))).order().first();
 
-        assertThat(workflow.currentOrPrevious(preparation, List.of(ReaderRevision.SECOND), released)
-                        .order())
-                .matches(released);
-    }
+        assertThat(optimiser(job)).containsExactly(4_000, AVERAGING);
+}
 
     private static LoraScaling.Run run(int solvers, double loss, int rounds) {
         return new LoraScaling.Run(solvers, loss, Collections.nCopies(rounds, solvers));

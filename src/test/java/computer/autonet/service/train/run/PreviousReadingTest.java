@@ -8,16 +8,13 @@ import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.ExampleSchema;
-import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.plan.JobPlanner;
 import computer.autonet.service.train.plan.PenguinOrders;
 import computer.autonet.service.train.plan.TrainingOrder;
-import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -31,7 +28,7 @@ class PreviousReadingTest {
     Path temp;
 
     @Test
-    void aRepeatedCommandFindsTheRunWithThePreviousEncoding() {
+    void theSecondReaderGivesTheJobOfItsRelease() {
         try (var orders = new PenguinOrders()) {
             TrainWorkflow workflow =
                     orders.workflow(TrainingListener.NONE, DispatchingTrainer.withThreads(1), temp, Optional.empty());
@@ -40,10 +37,10 @@ class PreviousReadingTest {
             // The name of the marker that the release wrote for this command.
             Predicate<TrainingOrder> released =
                     order -> order.fingerprint().brief().equals("8b31102e");
-            assertThat(workflow.currentOrPrevious(preparation, List.of(ReaderRevision.SECOND), released)
+            assertThat(preparation.apply(workflow.silent(workflow.importer().earlier(ReaderRevision.SECOND)))
                             .order())
                     .matches(released);
-            assertThat(workflow.currentOrPrevious(preparation, List.of(ReaderRevision.SECOND), order -> false)
+            assertThat(preparation.apply(workflow)
                             .order())
                     .matches(released.negate());
         }
@@ -71,27 +68,13 @@ class PreviousReadingTest {
                     reading -> reading.prepare(data, planner, JobPlanner.Scaling.ON);
             Predicate<TrainingOrder> started = order ->
                     order.first().initial().manifest().schema().target().equals(new ExampleSchema.Tags(2));
-            List<ReaderRevision> revisions = workflow.differingRevisions(
-                    data, planner.settings(), revision -> LegacyRuns.hasRun(Optional.of(run), revision));
+            ReaderRevision reader = RunFolder.find(run).orElseThrow().reader();
 
-            assertThat(preparation.apply(workflow).order()).matches(started.negate());
-            assertThat(workflow.currentOrPrevious(preparation, revisions, started)
+assertThat(preparation.apply(workflow).order()).matches(started.negate());
+            assertThat(preparation.apply(workflow.silent(importer.earlier(reader)))
                             .order())
                     .matches(started);
         }
     }
 
-    @Test
-    void imagesAreReadAgainOnlyAsTheFifthRevisionReadThem() throws IOException {
-        try (var orders = new PenguinOrders()) {
-            TrainWorkflow workflow =
-                    orders.workflow(TrainingListener.NONE, DispatchingTrainer.withThreads(1), temp, Optional.empty());
-            TrainSettings settings = PenguinOrders.flags("--model=auto").settings();
-            assertThat(workflow.differingRevisions(Path.of(TrainRuns.PENGUINS), settings, revision -> true))
-                    .containsExactly(ReaderRevision.FIFTH, ReaderRevision.SECOND);
-            assertThat(workflow.differingRevisions(
-                            LocalModels.images(temp.resolve("images")), settings, revision -> true))
-                    .containsExactly(ReaderRevision.FIFTH);
-        }
-    }
 }

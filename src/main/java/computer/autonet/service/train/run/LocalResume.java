@@ -1,0 +1,94 @@
+package computer.autonet.service.train.run;
+
+import computer.autonet.base.ProcessId;
+import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.folder.Provenance;
+import computer.autonet.port.training.ProjectName;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.service.local.EmbeddedHost;
+import computer.autonet.service.train.TrainingOutcome;
+import computer.autonet.service.train.plan.JobPlanner;
+import computer.autonet.service.train.record.ModelDelivery;
+import computer.autonet.support.UserError;
+import computer.autonet.terminal.Program;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** {@code train --resume FOLDER}: continues a local run from its journal, whichever release began it (LEARN-18). */
+public final class LocalResume {
+    private static final byte[] PREPROCESSING_START = "{\"input\":{\"type\":".getBytes(StandardCharsets.US_ASCII);
+
+    private final TrainWorkflow workflow;
+    private final RunFolder run;
+
+    /** The workflow's {@code --data-dir} is the run's folder. */
+    public LocalResume(TrainWorkflow workflow) {
+        this.workflow = workflow;
+        Path folder = workflow.locations().dataDir().orElseThrow();
+        this.run = RunFolder.find(folder)
+                .orElseThrow(() -> new UserError(
+                        "NO_SUCH_PROJECT",
+                        folder + " holds no training run",
+                        "name a train-* folder in .autonet, or the --data-dir of a training"));
+    }
+
+    /** With the run's command. It reads the data as the run did, so it can also refit, steer a search, and record its inputs. */
+    public TrainingOutcome.Trained withData(Path data, JobPlanner planner) throws IOException, InterruptedException {
+        if (run.reader() == workflow.importer().options().revision()) {
+            return workflow.embedded(data, planner);
+        }
+        workflow.listener().status("reading the data as the run did");
+        JobPlanner.Scaling scaling = run.reader() == ReaderRevision.FIRST ? JobPlanner.Scaling.OFF : JobPlanner.Scaling.ON;
+        TrainWorkflow.Prepared prepared = readers()
+                .map(reader -> workflow.silent(reader).prepare(data, planner, scaling))
+                .filter(candidate -> run.holds(candidate.order().fingerprint()))
+                .findFirst()
+                .orElseThrow(() -> new UserError(
+                        "DATA_DIR_IN_USE",
+                        "the run in " + run.path() + " has other data or options",
+                        "repeat its command unchanged, or give --resume without data"));
+        prepared.inputs().data().forEach(workflow.listener()::relay);
+        workflow.warnOfStoredValues(prepared.inputs().initial());
+        return workflow.embedded(prepared, planner);
+    }
+
+    private Stream<DataImporter> readers() {
+        return run.reader() == ReaderRevision.FIRST
+                ? run.blobs().flatMap(blob -> preprocessing(blob).stream()).map(workflow.importer()::legacy)
+                : workflow.importer().earlierReadings(run.reader()).stream();
+    }
+
+    private static Optional<byte[]> preprocessing(Path blob) {
+        try (InputStream in = Files.newInputStream(blob)) {
+            return Arrays.equals(in.readNBytes(PREPROCESSING_START.length), PREPROCESSING_START)
+                    ? Optional.of(Files.readAllBytes(blob))
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Without the command: the journal has the terms, the initial model and the encoded data. */
+    public TrainingOutcome.Trained fromJournal() throws IOException, InterruptedException {
+        ProjectTerms terms = EmbeddedHost.firstProject(run.path())
+                .filter(first -> !ProjectName.parse(first.name()).isTrial())
+                .orElseThrow(() -> new UserError(
+                        "DATA_MISSING",
+                        "the run in " + run.path() + " cannot continue from its journal alone",
+                        "add --resume " + Program.word(run.path().toString()) + " to the command that began it"));
+        var progress = new TrainingProgress(workflow.listener(), System::currentTimeMillis);
+        try (var network = new EmbeddedNetwork(run, terms, role -> workflow.trainer(), progress)) {
+            ProcessId project = network.resume(terms);
+            ModelDelivery.LocalInputs inputs = workflow.fetchInputs(network.session(), project, Optional::empty, Provenance.Origin.LOCAL);
+            return workflow.followEmbedded(network.session(), project, inputs, progress, run.path());
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package computer.autonet.service.train.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import computer.autonet.api.Autonet;
+import computer.autonet.api.TrainOptions;
+import computer.autonet.base.Hash;
+import computer.autonet.cli.train.TrainRuns;
+import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.protocol.message.Tag;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainingListener;
+import computer.autonet.service.train.plan.JobPlanner;
+import computer.autonet.service.train.plan.PenguinOrders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LocalResumeTest {
+    private static final Path PENGUINS = Path.of(TrainRuns.PENGUINS);
+    private static final Hash JOB = Hash.digest("job");
+    private static final Hash COMMAND = Hash.digest("command");
+    private static final Hash OTHER = Hash.digest("other");
+
+    @TempDir
+    Path folder;
+
+    private TrainOptions penguins(String name) {
+        return TrainOptions.of(PENGUINS).label("species").rounds(2).steps(4).out(folder.resolve(name)).dataDir(folder.resolve(name + "-run"));
+    }
+
+    private TrainOptions resuming(String name) {
+        return TrainOptions.withoutData().resume(folder.resolve(name + "-run").toString()).out(folder.resolve(name));
+    }
+
+    private static void interrupt(TrainOptions options, String line) {
+        assertThatThrownBy(() -> Autonet.train(options, event -> {
+                    if (event.text().startsWith(line)) {
+                        throw new IllegalStateException("stopped");
+                    }
+                }))
+                .hasMessage("stopped");
+    }
+
+    @Test
+    @Tag("integration")
+    void learn18ARunContinuesFromItsFolderToAModelThatVerifies() {
+        interrupt(penguins("model"), "    1 ");
+
+        assertThatThrownBy(() -> Autonet.train(penguins("model").seed(2).resume(folder.resolve("model-run").toString())))
+                .hasMessageStartingWith("DATA_DIR_IN_USE");
+        assertThat(Autonet.train(resuming("model")).hash()).isEqualTo(Autonet.train(penguins("whole")).hash());
+        assertThat(Autonet.verify(folder.resolve("model"), PENGUINS).reproduced()).isTrue();
+    }
+
+    @Test
+    @Tag("integration")
+    void aSearchNeedsItsCommand() {
+        interrupt(penguins("model").search(2).solvers(1), "rung ");
+
+        assertThatThrownBy(() -> Autonet.train(resuming("model"))).hasMessageContainingAll("DATA_MISSING", "to the command that began it");
+    }
+
+    @Test
+    void aFolderWithoutARunAndOptionsThatAreFixedOrRemoteAreRefused() {
+        assertThatThrownBy(() -> Autonet.train(resuming("none"))).hasMessageContaining("holds no training run");
+        assertThatThrownBy(() -> Autonet.train(resuming("none").rounds(3))).hasMessageContaining("options are fixed");
+        assertThatThrownBy(() -> Autonet.train(resuming("none").budget("5"))).hasMessageContaining("--budget does not apply");
+    }
+
+    @Test
+    void learn18OnlyAnUnfinishedRunThatMayBeTheSameCommandsStopsANewJob() throws IOException {
+        List<Path> same = List.of(RunFolder.claim(folder.resolve("same"), JOB, Optional.of(COMMAND)).path());
+        List<Path> unknown = List.of(RunFolder.claim(folder.resolve("unknown"), JOB, Optional.empty()).path());
+
+        RunFolder.requireNoneUnfinished(same, OTHER, OTHER);
+        for (List<Path> runs : List.of(same, unknown)) {
+            RunFolder.requireNoneUnfinished(runs, JOB, COMMAND);
+            assertThatThrownBy(() -> RunFolder.requireNoneUnfinished(runs, OTHER, COMMAND))
+                    .hasMessageContainingAll("RUN_UNFINISHED", "train --resume " + runs.get(0));
+            Files.createDirectory(runs.get(0).resolve("export-1"));
+            RunFolder.requireNoneUnfinished(runs, OTHER, COMMAND);
+        }
+    }
+
+    @Test
+    void learn18ACommandsFingerprintDependsOnItsOptionsAndNotOnTheReader() {
+        try (var orders = new PenguinOrders()) {
+            TrainWorkflow today = orders.workflow(TrainingListener.NONE, DispatchingTrainer.withThreads(1), folder, Optional.empty());
+            TrainWorkflow earlier = today.silent(today.importer().earlier(ReaderRevision.FIFTH));
+            JobPlanner planner = PenguinOrders.flags("--model=auto");
+            TrainWorkflow.Prepared one = today.prepare(PENGUINS, planner, JobPlanner.Scaling.ON);
+            TrainWorkflow.Prepared other = earlier.prepare(PENGUINS, planner, JobPlanner.Scaling.ON);
+
+            assertThat(one.order().fingerprint()).isNotEqualTo(other.order().fingerprint());
+            assertThat(one.command(planner.settings()))
+                    .isEqualTo(other.command(planner.settings()))
+                    .isNotEqualTo(one.command(planner.settings().with(TrainOption.SEED, 2L)));
+        }
+    }
+}
