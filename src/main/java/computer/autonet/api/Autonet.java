@@ -1,6 +1,5 @@
 package computer.autonet.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.ProcessId;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -8,12 +7,10 @@ import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainingOutcome;
 import computer.autonet.service.train.TrainingResult;
 import computer.autonet.service.train.record.ModelVerification;
-import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.ProjectClosing;
 import computer.autonet.terminal.Session;
 import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,7 +85,7 @@ public final class Autonet {
      * the rest of the budget then returns. {@link TrainOptions#resume} waits for that, and saves the best model.
      */
     public static String cancel(RemoteNetwork network, SigningKey owner, String project) {
-        return new TrainingCall(event -> {}).call(() -> {
+        return new TrainingCall(event -> {}).run(() -> {
             try (Session session = NetworkSessions.open(network)) {
                 return ProjectClosing.close(session, owner, project).json();
             }
@@ -107,7 +104,7 @@ public final class Autonet {
     public static VerifyResult verify(Path model, VerifyOptions options, Consumer<? super Progress> listener) {
         var call = new TrainingCall(listener);
         ModelVerification.Verdict verdict =
-                call.call(new ModelVerification(model, options.files, options.encoding, options.threads, call)::run);
+                call.run(new ModelVerification(model, options.files, options.encoding, options.threads, call)::run);
         if (verdict instanceof ModelVerification.Differs differs) {
             return new VerifyResult(Optional.of(differs.problem()), false, List.of(), TrainingJson.of(differs));
         }
@@ -118,38 +115,17 @@ public final class Autonet {
 
     /** Buys a model's results for a file from a network's providers, which read its rows. After a failure, the same call continues. */
     public static InferResult infer(InferOptions options, Consumer<? super Progress> listener) {
-        return inferResult(new InferCall(options, listener).run((job, purchase) -> job.buy(purchase, report -> true)));
+        return new InferCall(options, listener).buy();
     }
 
     /** Writes the same bytes as {@link #infer} on this machine, and ignores the options for buying. After a failure, the same call continues. */
     public static InferResult predict(InferOptions options, Consumer<? super Progress> listener) {
-        return inferResult(new InferCall(options, listener).runHere());
+        return new InferCall(options, listener).predict();
     }
 
-    private static InferResult inferResult(String json) {
-        JsonNode result = parse(json);
-        return new InferResult(
-                result.required("inputs").asLong(),
-                result.path("failed").asLong(),
-                new BigDecimal(result.path("cost").asText("0")),
-                result.path("assurance").asText(),
-                json);
-    }
 
     /** Times a sample of the file on this machine. It spends and uploads nothing. */
     public static InferEstimate estimateInfer(InferOptions options, Consumer<? super Progress> listener) {
-        String json = new InferCall(options, listener)
-                .run((job, purchase) -> job.estimate(purchase, options.values.machines));
-        JsonNode result = parse(json);
-        return new InferEstimate(
-                Duration.ofSeconds(result.required("localSeconds").asLong()),
-                Duration.ofSeconds(result.required("networkSeconds").asLong()),
-                new BigDecimal(result.required("cost").asText()),
-                result.required("sooner").asText().equals("local"),
-                json);
-    }
-
-    private static JsonNode parse(String json) {
-        return AutonetException.guard(() -> JsonMappers.JSON.readTree(json));
+        return new InferCall(options, listener).estimate();
     }
 }

@@ -10,7 +10,6 @@ import computer.autonet.service.train.TrainingRun;
 import computer.autonet.support.Activity;
 import computer.autonet.support.Notice;
 import computer.autonet.support.ProgressScope;
-import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,17 +37,14 @@ final class TrainingCall implements TrainingListener {
     record Ended(TrainingOutcome outcome, String json) {}
 
     Ended train(TrainSettings settings) {
-        return call(() -> {
+        return run(() -> {
             TrainingRun.Result result = new TrainingRun(settings, this).run();
             return new Ended(result.outcome(), TrainingJson.of(result, warnings()));
         });
     }
 
-    String run(Callable<Report> work) {
-        return call(() -> work.call().json());
-    }
 
-    <T> T call(Callable<T> work) {
+    <T> T run(Callable<T> work) {
         try (var scope = ProgressScope.open(this::metered)) {
             return AutonetException.guard(work);
         } finally {

@@ -10,6 +10,7 @@ import computer.autonet.ml.selection.BountyBaseline;
 import computer.autonet.port.training.Metric;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.task.BountyFloor;
+import computer.autonet.service.batch.PurchaseSummary;
 import computer.autonet.service.train.run.BoughtFeatures;
 import computer.autonet.service.train.search.SearchResult;
 import java.nio.file.Path;
@@ -44,10 +45,8 @@ public sealed interface TrainingOutcome {
      * @param purchase empty if an earlier command bought them
      * @param reads how often training found a row's features in the file
      */
-    record FeatureUse(Path file, Optional<Purchase> purchase, BoughtFeatures bought, long reads, long computedHere) {}
+    record FeatureUse(Path file, Optional<PurchaseSummary> purchase, BoughtFeatures bought, long reads, long computedHere) {}
 
-    /** @param repeated the pieces that were computed again here, as a check */
-    record Purchase(String cost, String market, long repeated) {}
 
     /** A funded project that continues without its owner. */
     record Detached(ProcessId project, ProjectTerms terms, Optional<ProcessId> proposal) implements TrainingOutcome {}

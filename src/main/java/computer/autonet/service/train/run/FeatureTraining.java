@@ -1,8 +1,5 @@
 package computer.autonet.service.train.run;
 
-import static computer.autonet.support.JsonMappers.JSON;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.engine.batch.BatchPolicy;
@@ -13,7 +10,7 @@ import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.inference.BaseFunctions;
-import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.file.WorkingFolder;
@@ -27,6 +24,7 @@ import computer.autonet.port.training.SavedModel;
 import computer.autonet.service.batch.BatchOrder;
 import computer.autonet.service.batch.BatchPurchase;
 import computer.autonet.service.batch.EarlierPurchases;
+import computer.autonet.service.batch.PurchaseSummary;
 import computer.autonet.service.batch.SoldWork;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainingOutcome;
@@ -72,7 +70,7 @@ public record FeatureTraining(
                                 + initial.manifest().family() + " model lacks",
                         "use a pretrained --model without --lora, or leave out --buy-features"));
         Path file;
-        Optional<TrainingOutcome.Purchase> purchase;
+        Optional<PurchaseSummary> purchase;
         try (var rows = new RowSpool()) {
             WorkingFolder.create(options.folder());
             file = featureFile(encoder, prepared.order().first().data(), rows);
@@ -134,7 +132,7 @@ public record FeatureTraining(
     }
 
     /** Buys the features, unless an earlier run has saved them in the file. */
-    private Optional<TrainingOutcome.Purchase> obtain(BaseFunctions.Encoder encoder, RowSpool rows, Path file)
+    private Optional<PurchaseSummary> obtain(BaseFunctions.Encoder encoder, RowSpool rows, Path file)
             throws IOException {
         if (FeatureFile.isComplete(file, rows.count(), encoder.width())) {
             workflow.listener().line("purchase   none: the features are in %s", file);
@@ -144,19 +142,11 @@ public record FeatureTraining(
         try (Session session = options.settings().get(TrainOption.GATEWAY).get()) {
             SoldWork work = work(encoder, rows);
  requireNoOtherPurchase(session, work, rows);
- JsonNode purchase = JSON.readTree(new BatchPurchase(session, order, workflow.listener()::relay)
-                    .buy(work, rows, bought -> FeatureFile.write(file, bought))
-                    .json());
-            workflow.listener()
-                    .line(
-                            "purchase   %s ATN; %s",
-                            purchase.required("cost").asText(),
-                            purchase.required("assurance").asText());
-            return Optional.of(new TrainingOutcome.Purchase(
-                    purchase.required("cost").asText(),
-                    purchase.required("market").asText(),
-                    purchase.required("repeated").asLong()));
-        }
+ PurchaseSummary purchase = new BatchPurchase(session, order, workflow.listener()::relay)
+                    .buyRows(work, rows, bought -> FeatureFile.write(file, bought));
+            workflow.listener().line("purchase   %s ATN; %s", purchase.cost(), purchase.assurance());
+            return Optional.of(purchase);
+}
     }
 
     /** Returns a hash of the rows that does not depend on their split or order. */
@@ -198,6 +188,6 @@ public record FeatureTraining(
         return SoldWork.function(
                 encoder.local(),
                 format,
-                () -> MarketModelLoader.open(model.manifest(), model.parameters(blobs), blobs, threads));
+                () -> ModelLoader.cpu(threads).sold(model.manifest(), model.parameters(blobs), blobs));
     }
 }
