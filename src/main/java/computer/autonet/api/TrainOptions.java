@@ -436,10 +436,6 @@ public final class TrainOptions {
         return with(TrainOption.COHORT, value);
     }
 
-    /** Consents to a federation's protocol. Members on release d98cdfe3 have only protocol 1. */
-    public TrainOptions studyProtocol(int value) {
-        return with(TrainOption.STUDY_PROTOCOL, value);
-    }
 
     /** Trains on this network. Without it, no data leaves the machine. */
     public TrainOptions gateway(RemoteNetwork network) {

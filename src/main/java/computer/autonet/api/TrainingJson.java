@@ -225,7 +225,7 @@ final class TrainingJson {
                                 .with("fees", estimate.cost().minus(bounty.amount()))
                                 .with("stake", bounty.stake())
                                 .with("alone", alone)
-                                .with("floor", bounty.floor().map(BountyFloor::removed))
+                                .with("floor", bounty.floor().removed())
                                 .with("rows seen", bounty.rowsSeen())
                                 .with("weak signal", bounty.alone().isWeak()));
     }

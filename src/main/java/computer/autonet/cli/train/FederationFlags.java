@@ -36,14 +36,6 @@ final class FederationFlags {
     @Nullable
     String cohort;
 
-    @Option(
-            names = "--study-protocol",
-            paramLabel = "N",
-            description =
-                    "Give 1 to consent to the protocol of members on an older release. Default: 2, or the one that the study began with.")
-    @Nullable
-    Integer protocol;
-
     boolean isGiven() {
         return study != null;
     }

@@ -131,7 +131,7 @@ final class FlagBinding {
         set("--federation", command.federation.study, TrainOptions::federation);
         set("--max-epsilon", command.federation.maxEpsilon, TrainOptions::maxEpsilon);
         set("--cohort", command.federation.cohort, TrainOptions::cohort);
-        set("--study-protocol", command.federation.protocol, TrainOptions::studyProtocol);
+        
         options = options.keystore(new FlagKeyring(command.keystore));
         if (command.usesNetwork() && command.hasGateway()) {
             options = command.keystore

@@ -6,11 +6,9 @@ import computer.autonet.ml.hub.PretrainedBackbone;
 import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.ml.selection.AutoModel;
-import computer.autonet.ml.selection.LocalModelName;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.SavedModel;
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -36,9 +34,7 @@ public final class BaseModelName {
     /** Whether {@code train} would read the value as a path in the working directory. */
     public static boolean isLocal(TrainSettings settings) {
         return settings.find(TrainOption.MODEL)
-                .filter(name -> isKeyword(name, settings)
-                        ? LocalModelName.isShadowed(name, Path.of("."))
-                        : PathNames.existing(name).isPresent())
+                .filter(name -> !isKeyword(name, settings) && PathNames.existing(name).isPresent())
                 .isPresent();
     }
 

@@ -4,7 +4,6 @@ import computer.autonet.ml.data.tasks.TaskSplit;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.model.llama.grpo.GrpoSettings;
 import computer.autonet.port.environment.Environment;
-import computer.autonet.port.federation.StudyProtocol;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.TaskProposers;
@@ -69,7 +68,7 @@ public record OptionRules(TrainSettings settings) {
         if (settings.has(TrainOption.FEDERATION)) {
             MemberOptions.check(settings);
             requireRange(TrainOption.THREADS, 1, MAX_THREADS);
-            requireRange(TrainOption.STUDY_PROTOCOL, 1, StudyProtocol.LATEST.number());
+            
             return;
         }
         refuse(

@@ -107,7 +107,7 @@ public record TrainOption<T>(
     public static final TrainOption<Boolean> DRY_RUN = other("--dry-run", false);
     public static final TrainOption<Double> MAX_EPSILON = other("--max-epsilon", null);
     public static final TrainOption<String> COHORT = other("--cohort", null);
-    public static final TrainOption<Integer> STUDY_PROTOCOL = other("--study-protocol", null);
+    
     public static final TrainOption<Supplier<Session>> GATEWAY = other("--gateway", null);
     public static final TrainOption<OwnerKeys> KEYSTORE = other("--keystore", null);
     public static final TrainOption<Boolean> ESTIMATE = term("--estimate", false);

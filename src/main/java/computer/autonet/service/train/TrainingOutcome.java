@@ -93,7 +93,7 @@ public sealed interface TrainingOutcome {
             Amount stake,
             Metric metric,
             BountyBaseline.Score alone,
-            Optional<BountyFloor> floor,
+            BountyFloor floor,
             boolean rowsSeen)
             implements EstimateDetails {}
 

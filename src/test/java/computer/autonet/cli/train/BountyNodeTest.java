@@ -340,7 +340,7 @@ class BountyNodeTest {
                     .gateway(RemoteNetwork.at(
                             "127.0.0.1:" + old.gateway().orElseThrow().getPort()));
 
-            assertThatThrownBy(() -> Autonet.train(options)).hasMessageContainingAll("--bounty", "rules-version=5");
+            assertThatThrownBy(() -> Autonet.train(options)).hasMessageContainingAll("RULES_OUTDATED", "law upgrade");
         });
     }
 }

@@ -3,13 +3,11 @@ package computer.autonet.cli.train;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.app.demo.TinyTask;
 import computer.autonet.base.BlobId;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.codec.LawCodec;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.engine.work.Town;
@@ -22,7 +20,6 @@ import computer.autonet.v1.ProlongBlobRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -78,11 +75,9 @@ class NetworkSavingsTest {
     }
 
     @Test
-    void aSearchHasOneSolverUnlessItWasLaunchedWithThree() throws Exception {
-        var law = new TreeMap<>(LawCodec.toText(KnownVersions.latest()));
-        law.put("rules-version", "4");
-        new StaffedNode(folder, "", Optional.empty()).run(LawCodec.fromText(law), node -> {
-            var runs = new TrainRuns(folder);
+    void aSearchHasOneSolver() throws Exception {
+ new StaffedNode(folder, "", Optional.empty()).run(KnownVersions.latest(), node -> {
+var runs = new TrainRuns(folder);
             List<Object> job = List.of(
                     TrainRuns.PENGUINS,
                     "--label=species",
@@ -94,8 +89,6 @@ class NetworkSavingsTest {
                     StaffedNode.members(),
                     asOwner(node));
 
-            JsonNode earlier = runs.train("three", job, "--solvers=3");
-            assertThat(runs.train("again", job).get("project")).isEqualTo(earlier.get("project"));
             assertThat(runs.train("one", job, "--seed=2")
                             .at("/rounds/0/accepted")
                             .asInt())

@@ -3,21 +3,9 @@ package computer.autonet.cli.train;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.app.Main;
 import computer.autonet.app.demo.TinyTask;
-import computer.autonet.base.Amount;
-import computer.autonet.base.Tables;
-import computer.autonet.codec.KnownVersions;
-import computer.autonet.engine.work.Town;
 import computer.autonet.ml.folder.ModelFolder;
-import computer.autonet.ml.training.DispatchingTrainer;
-import computer.autonet.protocol.crypto.Ed25519Key;
-import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.protocol.law.Parameter;
-import computer.autonet.service.node.Node;
-import computer.autonet.service.node.NodeConfig;
-import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.SingleNode;
@@ -27,8 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -102,37 +88,6 @@ class TrainProposersTest {
                 .contains("--proposers chooses among levels");
     }
 
-    @Test
-    @Tag("integration")
-    void propose01UnderVersion2TheOptionSaysHowToEnactVersion3() throws Exception {
-        Files.writeString(folder.resolve("keys.password"), "a long password");
-        new Pkcs12KeyFiles()
-                .create(folder.resolve("keys.p12"), "a long password".toCharArray())
-                .add("owner", (Ed25519Key) Town.key(0));
-        Genesis genesis = FirstGenesis.of(
-                "older",
-                KnownVersions.latest().with(Parameter.RULES_VERSION, 2),
-                1,
-                new TreeMap<>(Map.of(Town.key(0).identity(), Amount.ofTokens(1_000))),
-                Tables.empty(),
-                Town.key(1).identity(),
-                List.of());
-        try (Node node = Node.start(
-                NodeConfig.embedded(folder.resolve("node"), 0), genesis, DispatchingTrainer.withThreads(1))) {
-            node.joined().toCompletableFuture().join();
-
-            assertThat(refused(
-                            job(TinyGrpo.LARGEST_DIGIT),
-                            "--proposers=1",
-                            "--budget=60",
-                            "--publish-data",
-                            "--publish-model",
-                            "--gateway=127.0.0.1:"
-                                    + node.gateway().orElseThrow().getPort(),
-                            TrainRuns.identity(folder, "keys", "owner")))
-                    .contains("--proposers needs version 3", "rules-version=3");
-        }
-    }
 
     /** The project needs a fourth solver, which starts only when the proposer has staked. */
     @Test

@@ -19,7 +19,6 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.Aggregation;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
@@ -51,17 +50,16 @@ import java.util.stream.Stream;
  *
  * @param rows shuffled
  * @param description lines about them for the model card
- * @param hasFloor whether the network's rules know floors
  */
 record BountyOffer(
-        TrainSettings settings, BountyRecipe recipe, EncodedExamples rows, List<String> description, boolean hasFloor) {
+        TrainSettings settings, BountyRecipe recipe, EncodedExamples rows, List<String> description) {
     /** Round 1 pays the most, so it has room for more holders than it waits for. */
     private static final int MIN_PLACES = 8;
 
     private static final Duration DEFAULT_JOINING_TIME = Duration.ofMinutes(10);
 
-    static BountyOffer read(TrainWorkflow workflow, Path path, TrainSettings settings, Law law) {
-        TrainingListener listener = workflow.listener();
+    static BountyOffer read(TrainWorkflow workflow, Path path, TrainSettings settings) {
+ TrainingListener listener = workflow.listener();
         listener.status("reading the test rows");
         TrainSettings chosen = settings.has(TrainOption.MODEL) || settings.has(TrainOption.FROM)
                 ? settings
@@ -93,7 +91,7 @@ record BountyOffer(
                         .findFirst(),
                 settings.get(TrainOption.SEED));
         return new BountyOffer(
-                settings, recipe, rows, analysis.summary().cardLines(), RulesFeature.BOUNTY_FLOORS.isEnacted(law));
+                settings, recipe, rows, analysis.summary().cardLines());
     }
 
     private static int rounds(TrainSettings settings) {
@@ -101,7 +99,7 @@ record BountyOffer(
     }
 
     private int plannedRounds() {
-        return hasFloor && !settings.has(TrainOption.ROUNDS)
+        return !settings.has(TrainOption.ROUNDS)
                 ? SlicedHoldout.usefulRounds(rows.count())
                 : rounds(settings);
     }
@@ -112,7 +110,7 @@ record BountyOffer(
 
     /** The number of rows in each round's set, and in the spare one. */
     List<Integer> setSizes() {
-        return SlicedHoldout.forBounty(rows, plannedRounds(), hasFloor).sizes();
+        return SlicedHoldout.forBounty(rows, plannedRounds(), true).sizes();
     }
 
     /** The rows of round 1. */

@@ -1,12 +1,10 @@
 package computer.autonet.service.train.bounty;
 
 import computer.autonet.base.Amount;
-import computer.autonet.codec.RefusalWording;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.ml.selection.BountyBaseline;
 import computer.autonet.port.training.Metric;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
@@ -38,20 +36,18 @@ record BountyPreview(
     static BountyPreview of(BountyOffer offer, Law law, TrainWorkflow workflow) {
         // Unusable terms are refused before the long part.
         workflow.listener().status("timing a training step");
-        ProjectTerms terms = offer.terms(law, workflow.trainer(), Optional.empty(), Duration.ZERO);
+        var unused = offer.terms(law, workflow.trainer(), Optional.empty(), Duration.ZERO);
         workflow.listener().status("cross-validating the test rows");
         BountyBaseline baseline =
                 OwnModel.baseline(workflow.trainer(), offer.recipe().initial());
         long start = System.nanoTime();
         BountyBaseline.Score alone =
                 baseline.crossValidate(offer.rows(), offer.setSizes().get(0));
-        if (offer.hasFloor()) {
+        
             long checkStart = System.nanoTime();
             int rows = offer.rows().count();
             BountyFloor floor = baseline.bound(offer.firstSet(), rows).floor(alone.removed(), rows);
-            terms = offer.terms(
-                    law, workflow.trainer(), Optional.of(floor), Duration.ofNanos(System.nanoTime() - checkStart));
-        }
+            ProjectTerms terms = offer.terms(law, workflow.trainer(), Optional.of(floor), Duration.ofNanos(System.nanoTime() - checkStart));
         workflow.listener().endStatus();
         boolean seen = offer.settings()
                 .find(TrainOption.FROM)
@@ -62,8 +58,8 @@ record BountyPreview(
         return new BountyPreview(offer, terms, law, alone, Duration.ofNanos(System.nanoTime() - start), seen);
     }
 
-    private Optional<BountyFloor> floor() {
-        return terms.bounty().orElseThrow().floor();
+    private BountyFloor floor() {
+        return terms.bounty().orElseThrow().floor().orElseThrow();
     }
 
     /** The bounty and the fees. */
@@ -88,7 +84,7 @@ record BountyPreview(
         listener.line(
                 "price      %s, at most %s ATN; the rest returns",
                 BountyText.price(
-                        amount(), floor().map(BountyFloor::removedMicros).orElse(0L)),
+                        amount(), floor().removedMicros()),
                 amount().brief());
         listener.line(
                 "fees       at most %s ATN more, for the coordinators and the aggregator",
@@ -107,15 +103,8 @@ record BountyPreview(
         } else {
             reportAlone(listener);
         }
-        floor().ifPresentOrElse(
-                        floor -> reportFloor(floor, listener),
-                        () -> listener.note(
-                                "holders are also paid for what your rows achieve alone; %s",
-                                RulesFeature.BOUNTY_FLOORS
-                                        .unlessEnacted(law)
-                                        .map(old -> RefusalWording.plain(old.detail() + "; " + old.remedy()))
-                                        .orElseThrow()));
-    }
+        reportFloor(floor(), listener);
+}
 
     private void reportAlone(TrainingListener listener) {
         listener.line(

@@ -56,7 +56,7 @@ public record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
     public TrainingOutcome.Estimate estimate(Optional<Session> session) {
         session.ifPresent(open -> open.await(open.client().requireCurrentRules()));
         Law law = session.map(BountyTraining::law).orElseGet(EmbeddedNetwork::defaultLaw);
-        var preview = BountyPreview.of(readOffer(law), law, workflow);
+        var preview = BountyPreview.of(readOffer(), law, workflow);
         preview.report(workflow.listener());
         return preview.estimate();
     }
@@ -68,12 +68,12 @@ public record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
         var payments = new OwnerPayments(session, owner.identity());
         Optional<BountyOffer> previous = payments.hasProjects()
                 ? workflow.importer().earlierReadings(ReaderRevision.FIFTH).stream()
-                        .flatMap(reading -> readAsBefore(reading, law).stream())
+                        .flatMap(reading -> readAsBefore(reading).stream())
                         .filter(old -> earlier(old, launcher, payments).isPresent())
                         .findFirst()
                 : Optional.empty();
         Optional<ProcessId> ofPrevious = previous.flatMap(old -> earlier(old, launcher, payments));
-        BountyOffer offer = ofPrevious.isPresent() ? previous.orElseThrow() : readOffer(law);
+        BountyOffer offer = ofPrevious.isPresent() ? previous.orElseThrow() : readOffer();
         // Before the payment, because --test may be unreadable.
         ModelDelivery.LocalInputs inputs = inputs(offer.recipe().initial(), offer.rows(), offer.description());
         Optional<ProcessId> earlier = ofPrevious.or(() -> earlier(offer, launcher, payments));
@@ -123,15 +123,15 @@ public record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
         return session.await(session.client().law());
     }
 
-    private BountyOffer readOffer(Law law) {
-        return BountyOffer.read(workflow, settings.get(TrainOption.DATA), settings, law);
+    private BountyOffer readOffer() {
+        return BountyOffer.read(workflow, settings.get(TrainOption.DATA), settings);
     }
 
     /** The offer as release 0.6 read it, by which its bounties are found: even a finished one has published the test rows. Empty if it could not read these rows. */
-    private Optional<BountyOffer> readAsBefore(DataImporter reading, Law law) {
+    private Optional<BountyOffer> readAsBefore(DataImporter reading) {
         
         try {
-            return Optional.of(BountyOffer.read(workflow.silent(reading), settings.get(TrainOption.DATA), settings, law));
+            return Optional.of(BountyOffer.read(workflow.silent(reading), settings.get(TrainOption.DATA), settings));
         } catch (DataException | TrainingException | UserError otherData) {
             return Optional.empty();
         }

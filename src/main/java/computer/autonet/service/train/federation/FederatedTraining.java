@@ -13,7 +13,6 @@ import computer.autonet.port.file.OwnedFile;
 import computer.autonet.port.file.WorkingFolder;
 import computer.autonet.port.training.Metric;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
@@ -86,7 +85,7 @@ public final class FederatedTraining {
 
     private TrainingOutcome.StudyFinished takePart(
             Session session, SigningKey key, Study study, FederatedLearner learner) throws InterruptedException {
-        session.require(RulesFeature.FEDERATIONS);
+        
         requireQuota(session, key, learner.maxUpload(study.quorum()).map(StudyQuota::new));
         Path folder = setup.workFolder(key.identity());
         try (var member = FederationMember.open(

@@ -9,7 +9,6 @@ import computer.autonet.ml.federation.FederatedLearner;
 import computer.autonet.ml.federation.LedgerOptions;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.hub.ModelHub;
-import computer.autonet.port.federation.StudyProtocol;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
@@ -92,7 +91,7 @@ final class MemberSetup {
     /** The study with the protocol that this member uses. */
     Study study(StudyHistory history) {
         return history.applyTo(
-                written, settings.find(TrainOption.STUDY_PROTOCOL).flatMap(StudyProtocol::numbered));
+                written, Optional.empty());
     }
 
     /** Reads and checks the member's data. The caller closes the learner. */

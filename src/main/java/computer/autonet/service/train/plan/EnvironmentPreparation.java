@@ -12,7 +12,6 @@ import computer.autonet.ml.data.tasks.TaskText;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.ml.model.llama.grpo.GrpoSettings;
-import computer.autonet.ml.selection.LocalModelName;
 import computer.autonet.port.environment.Environment;
 import computer.autonet.port.environment.EnvironmentException;
 import computer.autonet.port.environment.EnvironmentRuntime;
@@ -54,7 +53,7 @@ public final class EnvironmentPreparation {
         this.importer = workflow.importer();
         this.planner = planner;
         this.options = planner.settings();
-        this.choice = requireLanguageModel(LocalModelName.resolve(options.choice(), Path.of(".")));
+        this.choice = requireLanguageModel(options.choice());
         this.file = options.has(TrainOption.ENVIRONMENT)
                 ? EnvironmentFile.read(options.get(TrainOption.ENVIRONMENT))
                 : EnvironmentFile.reward(

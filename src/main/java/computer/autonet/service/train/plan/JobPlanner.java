@@ -40,7 +40,7 @@ public record JobPlanner(TrainSettings settings, DefaultsSource source) {
 
     /** The kind of terms that a job gets. */
     public enum Scaling {
-        /** For a network before rules version 3, or a run that began on one. */
+        /** For a training that began before rules version 3. */
         OFF,
         ON
     }

@@ -12,7 +12,6 @@ import computer.autonet.protocol.account.Lock;
 import computer.autonet.protocol.account.StakeReuse;
 import computer.autonet.protocol.coordinator.CoordinatorState;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.solver.SolverState;
@@ -27,19 +26,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * The solvers and coordinators that have announced themselves to a network, by the ATN that they can stake. Some may have left since, so
  * these are upper bounds. An empty list proves nothing: a worker without {@code --auto} is unknown until its first project.
  *
- * @param released the same workers once their current projects have released their stakes; empty if stakes cannot be reused
+ * @param released the same workers once their current projects have released their stakes; empty if that changes nothing
  */
 public record KnownWorkers(List<Amount> solvers, List<Amount> coordinators, Optional<KnownWorkers> released) {
     public static final KnownWorkers NONE = new KnownWorkers(List.of(), List.of());
 
-    /** Without reuse, a warning comes when stakes cover fewer further projects than this. */
-    private static final int SPARE_PROJECTS = 3;
 
     private static final int FIRST_SAMPLE = 8;
 
@@ -106,7 +102,7 @@ public record KnownWorkers(List<Amount> solvers, List<Amount> coordinators, Opti
                 coordinators.stream()
                         .map(account -> StakeReuse.available(account, law))
                         .toList(),
-                RulesFeature.STAKE_REUSE.isEnacted(law) ? Optional.of(released) : Optional.empty());
+                Optional.of(released));
     }
 
     private static AccountState account(Session session, Identity owner) {
@@ -131,23 +127,11 @@ public record KnownWorkers(List<Amount> solvers, List<Amount> coordinators, Opti
         return (order.jobs().size() * slots + machines - 1) / machines;
     }
 
-    /** The warning if the stakes suffice, but are in use or will soon run out. */
+    /** The warning if the stakes suffice, but are in use. */
     Optional<String> stakeWarning(ProjectTerms terms, int trials, Law law) {
-        if (shortage(terms, trials, law).isPresent()) {
-            return Optional.empty();
-        }
-        if (released.isPresent()) {
-            return shortageNow(terms, trials, law)
-                    .map(
-                            busy ->
-                                    "the workers' stakes are in use, so training waits until other projects release them; fund or add workers to start sooner");
-        }
-        return IntStream.range(0, SPARE_PROJECTS)
-                .filter(more -> shortageNow(terms, trials + more + 1, law).isPresent())
-                .mapToObj(more -> "the workers can stake for "
-                        + (more == 0 ? "no further project" : "only " + Plural.count(more, "further project"))
-                        + " until their lock times end; fund them, or enact rules version 4, which reuses stakes")
-                .findFirst();
+        return shortageNow(terms, trials, law)
+                .filter(busy -> shortage(terms, trials, law).isEmpty())
+                .map(busy -> "the workers' stakes are in use, so training waits until other projects release them; fund or add workers to start sooner");
     }
 
     /** The refusal if these workers cannot staff {@code trials} projects with these terms, even after their current ones. */

@@ -5,7 +5,6 @@ import computer.autonet.engine.work.training.timing.HiddenTaskTime;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.learning.Parameters;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.task.Quorum;
 
@@ -83,7 +82,7 @@ public record RoundWork(
     }
 
     /**
-     * The quorum with a floor for votes (QUORUM-07), where the rules have one.
+     * The quorum with a floor for votes (QUORUM-07).
      *
      * @param voteMillis a seat's usual computation
      * @param mixed whether much faster members are expected. They reach a quorum at once, so the wait after it is the others' whole margin
@@ -91,13 +90,13 @@ public record RoundWork(
     Quorum quorum(int sharing, PhaseTimes deadlines, long voteMillis, boolean mixed, Law law) {
         Quorum plain = quorum(sharing, deadlines, law);
         long vote = Math.max(1, sharing * (2 * voteMillis + downloadMillis(solvers * updateBytes)));
-        boolean hasFloor = RulesFeature.VOTING_TIME.isEnacted(law);
+        
         long training = trainingMillis + downloadMillis(2 * Parameters.size(parameters)) + uploadMillis(updateBytes);
-        long margin = mixed ? Math.max(sharing * training, hasFloor ? 0 : vote) : 0;
+        long margin = mixed ? sharing * training : 0;
         return new Quorum(
                 Math.min(law.get(Parameter.LONGEST_PHASE), plain.graceMillis() + margin),
                 plain.trainingMillis(),
-                hasFloor ? Math.min(deadlines.sealMillis(), vote) : 0);
+                Math.min(deadlines.sealMillis(), vote));
     }
 
     /** The time in which every solver fetches every update, from a node with 1 Gbit/s. */

@@ -1,8 +1,5 @@
 package computer.autonet.service.train.plan;
 
-import static computer.autonet.service.train.plan.RoundWork.MARGIN;
-import static computer.autonet.service.train.plan.RoundWork.MIN_PHASE_MILLIS;
-
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
@@ -15,7 +12,6 @@ import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.Aggregation;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.TaskProposers;
 import computer.autonet.protocol.task.BestRound;
@@ -46,8 +42,6 @@ public record TrainingJob(
         CHECKED
     }
 
-    /** Multiply-adds per millisecond that workers of releases before rules version 4 assume for their own forward passes. */
-    private static final long EARLIER_FORWARD_SPEED = 5_000_000;
 
     private static final int MIN_PATIENCE = 3;
 
@@ -193,30 +187,12 @@ public record TrainingJob(
     }
 
     PhaseTimes deadlines(DutyTimes times, int sharing, Law law) {
-        RoundWork work = RulesFeature.VOTING_TIME.isEnacted(law) ? work(times) : workOfEarlierReleases(times);
-        PhaseTimes phases = mode == Mode.PLAIN ? plainDeadlines(work) : work.deadlines(sharing, law);
-        return proposers
+        PhaseTimes phases = work(times).deadlines(sharing, law);
+return proposers
                 .map(terms -> RoundWork.withHiddenTasks(phases, times.hiddenTasks(terms), law))
                 .orElse(phases);
     }
 
-    /** Their workers stake only if the deadlines allow for forward passes at a fixed speed, in plain projects over a whole shard. */
-    private RoundWork workOfEarlierReleases(DutyTimes times) {
-        long embedded = hasFrozenEncoder() ? Math.min(shardSize(), (long) plan.steps() * plan.batch()) : 0;
-        return work(
-                times.trainingMillis() + earlierForwardMillis(mode == Mode.PLAIN ? shardSize() : embedded),
-                Math.max(
-                        times.validationMillis(),
-                        earlierForwardMillis(data.validation().count())));
-    }
 
-    private PhaseTimes plainDeadlines(RoundWork work) {
-        long commit = Math.max(MIN_PHASE_MILLIS, MARGIN * work.trainingMillis() * solvers);
-        long vote = commit + MARGIN * (solvers + 3L) * work.validationMillis();
-        return new PhaseTimes(MIN_PHASE_MILLIS, commit, commit, vote, MIN_PHASE_MILLIS, MIN_PHASE_MILLIS);
-    }
 
-    private long earlierForwardMillis(long examples) {
-        return examples * initial.manifest().costPerExample() / EARLIER_FORWARD_SPEED;
-    }
 }

@@ -11,7 +11,6 @@ import computer.autonet.engine.work.training.timing.DutyTimes;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.NamedMembers;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.PhaseTimes;
@@ -152,13 +151,12 @@ public record TrainingOffer(
         Optional<DutyTimes> times = reference.map(machine -> machine.times(job));
         PhaseTimes deadlines = phases.orElseGet(() -> job.deadlines(times.orElseThrow(), sharing, law));
         OwnerData scheduled = data.withSchedule(isLocal(), job.decays()).withProposers(job.proposers());
-        long joiningMillis = times.filter(time -> members.isEmpty() && RulesFeature.JOINING_TIME.isEnacted(law))
+        long joiningMillis = times.filter(time -> members.isEmpty() )
                 .map(time -> job.work(time)
                         .joiningMillis(
                                 BlobRef.totalSize(job.initial().manifest().frozen()), law))
                 .orElse(0L);
-        boolean headStart = RulesFeature.HEAD_START.isEnacted(law)
-                && sharing == 1
+        boolean headStart =  sharing == 1
                 && times.filter(time -> gainsFromHeadStart(job, time)).isPresent();
         OwnerData complete = job.mode() == TrainingJob.Mode.PLAIN
                 ? scheduled

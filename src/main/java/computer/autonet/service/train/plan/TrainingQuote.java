@@ -8,7 +8,6 @@ import computer.autonet.engine.work.training.timing.TimeLimit;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectTerms;
@@ -104,9 +103,6 @@ public record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorke
 
     /** The first reason why the order cannot be filled. */
     public Optional<UserError> refusal(boolean waitsForWorkers) {
-        if (order.first().mode() == TrainingJob.Mode.PLAIN) {
-            return treesNotEnacted().or(this::unfitTerms).or(this::unfitSpeed);
-        }
         ProjectTerms terms = draft(order.first());
         return tooFewMembers(terms)
                 .or(() -> tooLittlePay(terms))
@@ -131,14 +127,6 @@ public record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorke
         return refusal(false).isPresent() && refusal(true).isEmpty();
     }
 
-    private Optional<UserError> treesNotEnacted() {
-        String alternative = RulesFeature.OWNER_DATA.isEnacted(law) ? "use --model mlp" : "train without --gateway";
-        return RulesFeature.BOOSTED_TREES
-                .unlessEnacted(law)
-                .filter(refusal -> order.first().growsTrees())
-                .map(refusal -> new UserError(
-                        refusal.code().name(), refusal.detail(), alternative + "; or " + refusal.remedy()));
-    }
 
     private Optional<UserError> unfitTerms() {
         return order.jobs().stream()

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.codec.KnownVersions;
-import computer.autonet.codec.LawCodec;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.service.train.TrainOption;
@@ -18,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,15 +32,13 @@ class BountyOfferTest {
     @TempDir
     Path folder;
 
-    private BountyOffer offer(TrainSettings settings, int rulesVersion) throws IOException {
+    private BountyOffer offer(TrainSettings settings) throws IOException {
         Path rows = Files.write(
                 folder.resolve("test.csv"),
                 Stream.concat(
                                 Stream.of("x,y"),
                                 IntStream.range(0, 160).mapToObj(row -> row % 50 + ".5," + (row % 50 > 20)))
                         .toList());
-        var law = new TreeMap<>(LawCodec.toText(KnownVersions.latest()));
-        law.put("rules-version", Integer.toString(rulesVersion));
         try (var importer =
                 new DataImporter(settings.reading().atMost(ReaderRevision.FIFTH), settings.splitting(), note -> {})) {
             var workflow = new TrainWorkflow(
@@ -51,7 +46,7 @@ class BountyOfferTest {
                     importer,
                     new TinyBounty.DirectTrainer(),
                     new TrainWorkflow.Locations(folder, Optional.empty(), Optional.empty(), Optional.empty()));
-            return BountyOffer.read(workflow, rows, settings, LawCodec.fromText(law));
+            return BountyOffer.read(workflow, rows, settings);
         }
     }
 
@@ -62,8 +57,8 @@ class BountyOfferTest {
 
     @Test
     void fourRoundsAreOtherOptionsThanADefaultOfOne() throws IOException {
-        BountyOffer one = offer(DEFAULT, 6);
-        BountyOffer four = offer(FOUR_ROUNDS, 6);
+        BountyOffer one = offer(DEFAULT);
+        BountyOffer four = offer(FOUR_ROUNDS);
 
         assertThat(found(four, one.key(), true)).isEmpty();
         assertThat(found(one, four.key(), true)).isEmpty();
@@ -72,12 +67,10 @@ class BountyOfferTest {
     }
 
     @Test
-    void aBountyOfRulesVersion5IsFoundBeforeAndAfterTheUpgrade() throws IOException {
+    void aBountyOfRulesVersion5IsFoundAfterTheUpgrade() throws IOException {
         String key = "train trees 00caf33d784ea5ad";
 
-        assertThat(offer(DEFAULT, 5).key()).isEqualTo(key);
-        assertThat(found(offer(DEFAULT, 5), key, false)).containsExactly(PROJECT);
-        assertThat(found(offer(DEFAULT, 6), key, false)).containsExactly(PROJECT);
-        assertThat(found(offer(FOUR_ROUNDS, 6), key, false)).containsExactly(PROJECT);
+        assertThat(found(offer(DEFAULT), key, false)).containsExactly(PROJECT);
+        assertThat(found(offer(FOUR_ROUNDS), key, false)).containsExactly(PROJECT);
     }
 }

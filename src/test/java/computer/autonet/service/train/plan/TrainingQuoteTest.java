@@ -8,19 +8,16 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Lock;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.support.UserError;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -91,16 +88,6 @@ class TrainingQuoteTest {
         assertThat(terms.scalingOrNone().momentumMicros()).isZero();
     }
 
-    @Test
-    void rulesVersionTwoGetsNoNewTermsAndNoNewRefusals() {
-        var quote = new TrainingQuote(
-                penguins.order(Path.of(TrainRuns.PENGUINS), JobPlanner.Scaling.OFF, "--solvers=8"),
-                PenguinOrders.offer("0.01"),
-                PenguinOrders.workers(3, 20_000),
-                Law.FIRST.with(Parameter.RULES_VERSION, 2));
-
-        assertThat(terms(quote).ownerData().orElseThrow().scaling()).isEmpty();
-    }
 
     @Test
     void aBudgetBeyondTheBondsKeepsTheCheckersAndIsNotSpent() {
@@ -141,8 +128,8 @@ class TrainingQuoteTest {
     }
 
     /** What an owner is told if three workers of each role have this balance and a stake of 1,000 ATN. */
-    private String stakeAdvice(int rulesVersion, long balance, boolean released) {
-        Law law = PenguinOrders.LAW.with(Parameter.RULES_VERSION, rulesVersion);
+    private String stakeAdvice(long balance, boolean released) {
+        Law law = PenguinOrders.LAW;
         var stake = new Lock(
                 new ProcessId(Kind.PROJECT, Hash.digest("earlier")),
                 "solver",
@@ -174,12 +161,9 @@ class TrainingQuoteTest {
 
     @Test
     void theOwnerIsWarnedWhenStakesRunShort() {
-        assertThat(stakeAdvice(4, 0, true)).isEmpty();
-        assertThat(stakeAdvice(4, 0, false)).contains("stakes are in use").doesNotContain("NETWORK_TOO_SMALL");
-        assertThat(stakeAdvice(3, 4_000, true)).isEmpty();
-        assertThat(stakeAdvice(3, 3_000, true)).contains("only 2 further projects", "rules version 4");
-        assertThat(stakeAdvice(3, 0, true)).startsWith("NETWORK_TOO_SMALL");
-    }
+        assertThat(stakeAdvice( 0, true)).isEmpty();
+        assertThat(stakeAdvice( 0, false)).contains("stakes are in use").doesNotContain("NETWORK_TOO_SMALL");
+        }
 
     @Test
     void proj33APublicProjectGivesWorkersTimeToJoin() {

@@ -113,26 +113,7 @@ class TreeJobsTest {
         return terms.unfit(law).orElseThrow().detail();
     }
 
-    @Test
-    void anOlderNetworkIsToldItsNextVersionAndWhatWorksToday() {
-        TrainingOrder order = penguins.order(Path.of(TrainRuns.PENGUINS), JobPlanner.Scaling.OFF, TREES);
 
-        assertThat(refusal(order, 1))
-                .contains("trees needs version 3", "rules-version=2")
-                .doesNotContain("mlp");
-        assertThat(refusal(order, 2)).contains("trees needs version 3", "rules-version=3", "--model mlp");
-    }
-
-    private static String refusal(TrainingOrder order, int version) {
-        return new TrainingQuote(
-                        order,
-                        PenguinOrders.offer("100"),
-                        KnownWorkers.NONE,
-                        Law.FIRST.with(Parameter.RULES_VERSION, version))
-                .refusal(false)
-                .orElseThrow()
-                .toString();
-    }
 
     @Test
     void aSearchTriesTreesOnlyIfAskedAndGivesEachTrialRoom() {

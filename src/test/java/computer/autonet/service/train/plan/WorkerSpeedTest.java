@@ -8,7 +8,6 @@ import computer.autonet.engine.work.training.timing.DutyTimes;
 import computer.autonet.engine.work.training.timing.TimeLimit;
 import computer.autonet.port.training.ModelTiming;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.policy.RoundPolicies;
 import computer.autonet.protocol.role.Role;
@@ -66,7 +65,7 @@ class WorkerSpeedTest {
         TrainingOrder order = penguins.order(flags.split(" "));
         var random = new SplittableRandom(SEED);
         for (int trial = 0; trial < 8; trial++) {
-            Law law = PenguinOrders.LAW.with(Parameter.RULES_VERSION, 3 + trial % 2);
+            Law law = PenguinOrders.LAW;
             var timing = new ModelTiming(
                     Duration.ofMillis(1L << random.nextInt(8, 19))
                             .dividedBy(order.first().plan().steps()),
