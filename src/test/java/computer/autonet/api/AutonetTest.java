@@ -69,8 +69,8 @@ class AutonetTest {
                 "reading the data",
                 "uploading shard",
                 "the budget is paid",
-                "project ",
-                "    1 ",
+                "training   ",
+ "    1 ",
                 "the model is saved")) {
             assertFails(
                     "INTERRUPTED",
@@ -85,7 +85,7 @@ class AutonetTest {
 
         assertThat(Autonet.train(options, event -> lines.add(event.text())).hash())
                 .isEqualTo(Autonet.train(options(PENGUINS, "whole")).hash());
-        assertThat(lines).anyMatch(line -> line.contains("nothing is paid twice"));
+        assertThat(lines).anyMatch(line -> line.startsWith("resuming"));
     }
 
     @Test
@@ -135,7 +135,7 @@ class AutonetTest {
         List<String> beside = new ArrayList<>();
 
         TrainResult result = Autonet.train(options, event -> {
-            if (event.text().startsWith("project ")) {
+            if (event.text().startsWith("training   ")) {
                 assertFails("JOURNAL_IN_USE", () -> Autonet.train(options));
                 beside.add(Autonet.train(options(PENGUINS, "other")).hash());
             }

@@ -1,6 +1,5 @@
 package computer.autonet.service.train;
 
-import computer.autonet.base.Amount;
 import computer.autonet.base.TerminalText;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.folder.ColumnsOnnx;
@@ -16,7 +15,6 @@ import computer.autonet.service.train.record.FinalScores;
 import computer.autonet.service.train.record.Oversight;
 import computer.autonet.service.train.record.RecordedRecipe;
 import computer.autonet.service.train.run.ProjectFollower;
-import computer.autonet.support.Plural;
 import computer.autonet.terminal.Program;
 import java.nio.file.Path;
 import java.util.Map;
@@ -35,14 +33,8 @@ public record TrainingResult(
     private static final int PRINTED_CLASSES = 10;
 
     /** A project's settings for people, by name. */
-    public static Map<String, String> describe(ProjectTerms terms, boolean local) {
-        Oversight oversight = Oversight.of(terms);
-        Map<String, String> lines =
-                RecordedRecipe.of(terms).describe(ModelDefinition.of(terms.recipe()), oversight, RecordVersion.V2);
-        if (local && oversight.replay() == Oversight.Replayer.CHECKER) {
-            lines.put("replay", "local checkers reuse the solvers' results; on a network they repeat every step");
-        }
-        return lines;
+    public static Map<String, String> describe(ProjectTerms terms) {
+        return RecordedRecipe.of(terms).describe(ModelDefinition.of(terms.recipe()), Oversight.of(terms), RecordVersion.V2);
     }
 
     public Metric metric() {
@@ -80,21 +72,14 @@ public record TrainingResult(
         listener.line(
                 "verify     %s verify %s%s",
                 Program.called(), TerminalText.escape(Program.word(out.toString())), verifyFlags);
-        run.bounty().ifPresentOrElse(shares -> shares.report(listener), () -> reportPay(listener));
+        if (!local) {
+run.bounty().ifPresentOrElse(shares -> shares.report(listener), () -> reportPay(listener));
+}
         listener.line(
                 "audit      %s verify %s", Program.called(), TerminalText.escape(Program.word(export.toString())));
     }
 
     private void reportPay(TrainingListener listener) {
-        if (local) {
-            listener.line(
-                    "paid       %s ATN in test tokens to %s",
-                    run.pay().values().stream()
-                            .reduce(Amount.ZERO, Amount::plus)
-                            .twoDecimals(),
-                    Plural.count(run.pay().size(), "participant"));
-            return;
-        }
         run.pay()
                 .forEach((member, amount) -> listener.line(
                         "paid       %-11s %s  %s ATN",

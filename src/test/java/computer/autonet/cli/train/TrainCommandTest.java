@@ -62,15 +62,15 @@ class TrainCommandTest {
     }
 
     @Test
-    void theSummaryStartsWithTheResultAndSumsThePayInOneLine() {
+    void aLocalRunAnnouncesItselfInTwoLinesAndReportsNoPay() {
         String text =
                 Printed.by(new TrainRuns(folder).command("model", TrainRuns.PENGUINS, "--label=species", "--rounds=2"));
 
         assertThat(text)
-                .containsSubsequence("local checkers reuse", "\n\nresult ", "\naccuracy ", "\nsaved ", "\npaid ");
-        assertThat(text.lines().filter(line -> line.startsWith("paid ")))
-                .containsExactly("paid       180.00 ATN in test tokens to 7 participants");
-    }
+                .containsPattern("\nlocal +free of charge.*\ntraining +2 rounds.*\n\nround ")
+                .containsSubsequence("\n\nresult ", "\naccuracy ", "\nsaved ")
+                .doesNotContain("ATN", "paid");
+}
 
     @Test
     void classWeightsAreRefusedForANumber() {

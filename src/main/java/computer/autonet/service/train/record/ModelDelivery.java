@@ -11,6 +11,7 @@ import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.folder.Provenance;
 import computer.autonet.ml.folder.RecordVersion;
+import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelDefinition;
@@ -40,11 +41,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/** Turns a finished project into local files: the model folder, and an export of the logs that {@code verify} checks. */
-public record ModelDelivery(Session session, Trainer trainer, TrainingListener listener, Path out, Path runFolder) {
+/**
+ * Turns a finished project into local files: the model folder, and an export of the logs that {@code verify} checks.
+ *
+ * @param local whether the project ran on the embedded network
+ */
+public record ModelDelivery(Session session, Trainer trainer, TrainingListener listener, Path out, Path runFolder, boolean local) {
     /** What a model's record needs besides the project's log. */
     public record Source(
             Provenance.Origin origin,
@@ -189,8 +196,11 @@ public record ModelDelivery(Session session, Trainer trainer, TrainingListener l
                 cipher.download(session.client(), id, Parameters.size(manifest.parameterCount()))));
     }
 
-    /** @param exported the run's project, and in a search those of the other trials */
-    public TrainingResult deliver(ProjectFollower.Finished run, LocalInputs inputs, List<ProcessId> exported)
+    /**
+     * @param exported the run's project, and in a search those of the other trials
+     * @param starts their initial models. A local export leaves out the frozen weights, which the user has and {@code verify} does not read
+     */
+    public TrainingResult deliver(ProjectFollower.Finished run, LocalInputs inputs, List<ProcessId> exported, List<SavedModel> starts)
             throws IOException {
         SavedModel initial = inputs.initial();
         var model = new SavedModel(
@@ -203,9 +213,13 @@ public record ModelDelivery(Session session, Trainer trainer, TrainingListener l
                 .map(own -> saveOwn(run.with(run.bounty().orElseThrow().withOwnModel(own.reason())), own, export))
                 .orElseGet(() -> saveResult(run, inputs, model, export));
         listener.status("the model is saved; exporting the project's logs");
-        new ProjectExport(GatewayLogSource.forExport(session), export, this::warnOfMissingCheckpoints).write(exported);
+        new ProjectExport(GatewayLogSource.forExport(session), export, local ? frozenBlobs(starts) : Set.of(), this::warnOfMissingCheckpoints).write(exported);
         listener.endStatus();
         return result;
+    }
+
+    public static Set<BlobId> frozenBlobs(List<SavedModel> models) {
+        return models.stream().flatMap(model -> model.manifest().frozen().values().stream()).map(BlobRef::id).collect(Collectors.toSet());
     }
 
     private TrainingResult saveResult(ProjectFollower.Finished run, LocalInputs inputs, SavedModel model, Path export) {
@@ -224,8 +238,7 @@ public record ModelDelivery(Session session, Trainer trainer, TrainingListener l
                 out,
                 export,
                 verifyFlags,
-                inputs.isEmbedded(),
-                inputs.refit().isPresent());
+                local, inputs.refit().isPresent());
         save(result, inputs, StatisticsFiles.of(trainer, model, saved, inputs, result.refitted()));
         return result;
     }

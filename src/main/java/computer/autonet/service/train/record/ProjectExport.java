@@ -18,10 +18,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Replaces the export of a training. It reuses the earlier export's blobs, which the network may have pruned since (RETAIN-08). */
-record ProjectExport(LogSource source, Path folder, Consumer<RuntimeException> checkpointFailure) {
+record ProjectExport(LogSource source, Path folder, Set<BlobId> omitted, Consumer<RuntimeException> checkpointFailure) {
     void write(List<ProcessId> projects) throws IOException {
         WorkingFolder.create(folder.resolveSibling(""));
         if (Files.exists(folder)) {
@@ -49,7 +50,10 @@ record ProjectExport(LogSource source, Path folder, Consumer<RuntimeException> c
     }
 
     private boolean copy(BlobId id, Path file) {
-        try {
+ if (omitted.contains(id)) {
+ return false;
+ }
+ try {
             Path saved = earlier().resolve(id.toString());
             Optional<byte[]> kept =
                     Files.isRegularFile(saved) ? Optional.of(Files.readAllBytes(saved)) : Optional.empty();

@@ -125,7 +125,7 @@ public final class EmbeddedNetwork implements AutoCloseable {
         }
         host = hosts.apply(folder, genesis(run));
         session = new Session(host.api(), new HostPort("localhost", 0), PATIENCE, () -> {});
-        var store = new WorkFolder(folder.resolve("work"));
+        var store = new WorkFolder(run.work());
         var client = new NetworkClient(host.api(), Witness.NONE, timer);
         engineFor = role -> engines.computeIfAbsent(
                 trainers.apply(role),

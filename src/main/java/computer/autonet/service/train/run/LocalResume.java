@@ -4,6 +4,8 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.folder.Provenance;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ProjectName;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.service.local.EmbeddedHost;
@@ -19,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -79,16 +82,25 @@ public final class LocalResume {
     /** Without the command: the journal has the terms, the initial model and the encoded data. */
     public TrainingOutcome.Trained fromJournal() throws IOException, InterruptedException {
         ProjectTerms terms = EmbeddedHost.firstProject(run.path())
-                .filter(first -> !ProjectName.parse(first.name()).isTrial())
+                .filter(first -> !ProjectName.parse(first.name()).isTrial() && !lacksFrozenWeights(first))
                 .orElseThrow(() -> new UserError(
                         "DATA_MISSING",
                         "the run in " + run.path() + " cannot continue from its journal alone",
                         "add --resume " + Program.word(run.path().toString()) + " to the command that began it"));
         var progress = new TrainingProgress(workflow.listener(), System::currentTimeMillis);
+        ModelDelivery.LocalInputs inputs;
+        TrainingOutcome.Trained trained;
         try (var network = new EmbeddedNetwork(run, terms, role -> workflow.trainer(), progress)) {
             ProcessId project = network.resume(terms);
-            ModelDelivery.LocalInputs inputs = workflow.fetchInputs(network.session(), project, Optional::empty, Provenance.Origin.LOCAL);
-            return workflow.followEmbedded(network.session(), project, inputs, progress, run.path());
+            inputs = workflow.fetchInputs(network.session(), project, Optional::empty, Provenance.Origin.LOCAL);
+            trained = workflow.followEmbedded(network.session(), project, inputs, progress, run.path());
         }
+        run.trim(List.of(inputs.initial()), workflow.listener());
+        return trained;
+    }
+
+    /** See {@link RunFolder#trim}. */
+    private boolean lacksFrozenWeights(ProjectTerms terms) {
+        return run.isFinished() && ModelDefinition.of(terms.recipe()) instanceof ModelManifest manifest && !manifest.frozen().isEmpty();
     }
 }

@@ -81,6 +81,7 @@ public final class ProjectFollower {
     private final TrainingProgress progress;
     private final String afterPause;
     private final ProjectHistory history;
+    private boolean showsPay = true;
 
     /** The text {@code afterPause} tells the user what to do if the project pauses. */
     ProjectFollower(
@@ -97,6 +98,12 @@ public final class ProjectFollower {
         this.history = new ProjectHistory(project);
     }
 
+    /** For a project on the embedded network, whose tokens are no money. */
+    ProjectFollower withoutPay() {
+        showsPay = false;
+        return this;
+    }
+
     Finished follow(ProjectTerms terms, Optional<EncoderMonitor> encoder) throws InterruptedException {
         return follow(terms, encoder, round -> {});
     }
@@ -106,7 +113,7 @@ public final class ProjectFollower {
             throws InterruptedException {
         Metric metric = ModelDefinition.of(terms.recipe()).schema().metric();
         listener.line("");
-        listener.line("round%s     loss  updates  paid ATN  model", metricCell(metric, metric.label()));
+        listener.line("round%s     loss  updates%s  model", metricCell(metric, metric.label()), payCell("paid ATN"));
         var reports = new ReportWatch(session, project, history, listener);
         var entries = new LinkedBlockingQueue<SealedEntry>();
         try (Subscription watch = session.client().watch(project, 0, entries::add)) {
@@ -146,11 +153,8 @@ public final class ProjectFollower {
                     run.result().round());
         } else if (run.stoppedEarly()) {
             int skipped = terms.rounds() - history.state().countedRounds();
-            listener.line(
-                    "stopped    the loss has not improved since round %d; the unspent budget is returned, with %s ATN for %s",
-                    run.result().round(),
-                    terms.reward().share(skipped, 1).twoDecimals(),
-                    Plural.count(skipped, "unused round"));
+            String refund = "; the unspent budget is returned, with " + terms.reward().share(skipped, 1).twoDecimals() + " ATN for " + Plural.count(skipped, "unused round");
+            listener.line("stopped    the loss has not improved since round %d%s", run.result().round(), showsPay ? refund : "");
         } else if (history.state().hasRoundsLeft()) {
             listener.line(
                     "closed     after %d of %d rounds; the unspent budget is returned",
@@ -209,7 +213,7 @@ public final class ProjectFollower {
         Optional<RoundReport> measured = round.report().filter(report -> !report.keepsBase());
         String line = String.format(
                 Locale.ROOT,
-                "%5d%s  %7s  %7d  %8s  %s%s",
+                "%5d%s  %7s  %7d%s  %s%s",
                 round.round(),
                 metricCell(
                         metric,
@@ -217,7 +221,7 @@ public final class ProjectFollower {
                 measured.map(report -> String.format(Locale.ROOT, "%.4f", report.loss()))
                         .orElse("-"),
                 round.accepted().size(),
-                round.earned().twoDecimals(),
+                payCell(round.earned().twoDecimals()),
                 round.model().orElseThrow().hash().brief(),
                 remarks);
         listener.round(round, line);
@@ -244,6 +248,10 @@ public final class ProjectFollower {
         listener.line("       %s", BountyText.award(round));
         round.holders()
                 .forEach(pay -> listener.line("       %s earns %s", pay.holder().brief(), BountyText.pay(round, pay)));
+    }
+
+    private String payCell(String text) {
+        return showsPay ? String.format(Locale.ROOT, "  %8s", text) : "";
     }
 
     /** The loss has a column already. */

@@ -80,8 +80,7 @@ public record ProjectLauncher(Session session, SigningKey owner, TrainingListene
         }
         if (!projects.isEmpty()) {
             listener.line(
-                    "resuming   the %s with the same data and options; nothing is paid twice",
-                    order.isSearch() ? "search" : "project");
+                    "resuming   the %s with the same data and options%s", order.isSearch() ? "search" : "project", offer.isLocal() ? "" : "; nothing is paid twice");
         }
         List<Receipt> receipts = new ArrayList<>();
         if (projects.size() < names.size()) {

@@ -1,10 +1,16 @@
 package computer.autonet.service.train.run;
 
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.port.file.Folders;
+import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.PathNames;
+import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.plan.TrainingOrder;
+import computer.autonet.service.train.record.ModelDelivery;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Program;
 import java.io.IOException;
@@ -12,8 +18,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -102,6 +110,29 @@ record RunFolder(Path path, String job, int rulesVersion, Optional<String> comma
             case 6 -> ReaderRevision.FIFTH;
             default -> ReaderRevision.SIXTH;
         };
+    }
+
+    /**
+     * Deletes what a finished run no longer needs: the participants' working files, and its copy of these models' frozen weights. With
+     * the rest, the same command delivers the model again.
+     */
+    void trim(List<SavedModel> models, TrainingListener listener) {
+        Set<String> frozen = ModelDelivery.frozenBlobs(models).stream().map(BlobId::toString).collect(Collectors.toSet());
+        try {
+            for (Path blob : blobs().filter(file -> frozen.contains(String.valueOf(file.getFileName()))).toList()) {
+                Files.deleteIfExists(blob);
+            }
+            if (Files.exists(work())) {
+                Folders.delete(work());
+            }
+        } catch (IOException e) {
+            listener.note("%s could not be cleaned up (%s); you may delete it", path, IoFailure.reason(e));
+        }
+    }
+
+    /** The participants' working folder. */
+    Path work() {
+        return path.resolve("work");
     }
 
     /** The files of its network's blobs, each named by its id. */

@@ -211,8 +211,14 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
     TrainingOutcome.Trained embedded(Prepared prepared, JobPlanner planner) throws IOException, InterruptedException {
         requireReplaceable(prepared.inputs());
         Hash job = prepared.order().fingerprint();
-        Path folder = RunFolder.claim(locations.runFolder(job), job, Optional.of(prepared.command(planner.settings()))).path();
-        listener.info("network    embedded, paid in test tokens; journal in " + folder);
+        RunFolder run = RunFolder.claim(locations.runFolder(job), job, Optional.of(prepared.command(planner.settings())));
+        TrainingOutcome.Trained trained = runEmbedded(prepared, planner, run.path());
+        run.trim(prepared.order().models(), listener);
+        return trained;
+    }
+
+    private TrainingOutcome.Trained runEmbedded(Prepared prepared, JobPlanner planner, Path folder) throws IOException, InterruptedException {
+        listener.info("local      free of charge; after an interruption, the same command continues from " + folder);
         listener.status("starting the embedded network");
         var progress = new TrainingProgress(listener, System::currentTimeMillis);
         try (var network = new EmbeddedNetwork(folder, prepared.order(), role -> trainer, progress)) {
@@ -234,7 +240,8 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
             throws IOException, InterruptedException {
         var follower = new ProjectFollower(
                 session, project, listener, progress, "train again with other options, such as a smaller --learning-rate");
-        return deliver(session, watch(session, project, follower, inputs), inputs, folder);
+        ProjectFollower.Finished run = watch(session, announce(session, project, true), follower.withoutPay(), inputs);
+        return deliver(new ModelDelivery(session, trainer, listener, locations.out(), folder, true), run, inputs);
     }
 
     /** Runs the launched trials to their end. Only the winner is measured on the test set. */
@@ -249,16 +256,16 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
                 "search     %d trials, %d rounds in all",
                 projects.size(), prepared.order().schedule().totalRounds());
         SearchResult search = new ModelSearch(launcher, prepared.order(), projects, progress).run();
-        search.report(listener);
+        boolean local = prepared.inputs().isEmbedded();
+ search.report(listener, local);
         SearchTrial winner = search.winner();
         winner.history().confirm(launcher.session());
         var unused =
-                announce(launcher.session(), winner.project(), prepared.inputs().isEmbedded());
-        TrainingResult result = new ModelDelivery(launcher.session(), trainer, listener, locations.out(), folder)
+                announce(launcher.session(), winner.project(), local);
+        TrainingResult result = new ModelDelivery(launcher.session(), trainer, listener, locations.out(), folder, local)
                 .deliver(
                         winner.history().finished(winner.rounds(), Optional.empty()),
-                        prepared.inputs().startingFrom(winner.job().initial()),
-                        projects);
+                        prepared.inputs().startingFrom(winner.job().initial()), projects, prepared.order().models());
         result.report(listener);
         return new TrainingOutcome.Trained(result, Optional.of(search));
     }
@@ -360,30 +367,36 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
             String afterPause)
             throws IOException, InterruptedException {
         var follower = new ProjectFollower(session, project, listener, progress, afterPause);
-        return deliver(session, watch(session, project, follower, inputs), inputs, locations.runFolder(project.hash()));
+        ProjectFollower.Finished run = watch(session, announce(session, project, false), follower, inputs);
+        return deliver(new ModelDelivery(session, trainer, listener, locations.out(), locations.runFolder(project.hash()), false), run, inputs);
     }
 
     /** Below each round, it reports what this machine measures of the round's model. */
     private ProjectFollower.Finished watch(
-            Session session, ProcessId project, ProjectFollower follower, ModelDelivery.LocalInputs inputs)
+            Session session, ProjectTerms terms, ProjectFollower follower, ModelDelivery.LocalInputs inputs)
             throws InterruptedException {
         Optional<AnswerMonitor> answers = inputs.validation().stream()
                 .filter(tasks -> tasks.schema().hasRewards())
                 .findFirst()
                 .map(tasks -> new AnswerMonitor(trainer, inputs.initial(), tasks));
-        return follower.follow(announce(session, project, inputs.isEmbedded()), inputs.encoder(), round -> {
+        return follower.follow(terms, inputs.encoder(), round -> {
             inputs.encoder().ifPresent(monitor -> monitor.reportRound(session, round, inputs.cipher(), listener));
             answers.ifPresent(monitor -> monitor.reportRound(session, round, inputs.cipher(), listener));
         });
     }
 
+    /** The project's id, its checks and its pay matter only on a network; the model card has the rest. */
     private ProjectTerms announce(Session session, ProcessId project, boolean local) {
-        listener.line("project    %s", project);
+        if (!local) {
+ listener.line("project    %s", project);
+ }
         ProjectTerms terms = terms(session, project);
         if (ProjectName.parse(terms.name()).title().isPresent()) {
             listener.line("name       %s", ProjectName.display(terms.name()));
         }
-        TrainingResult.describe(terms, local).forEach((name, text) -> listener.line("%-10s %s", name, text));
+        TrainingResult.describe(terms).entrySet().stream()
+                .filter(line -> !local || line.getKey().equals("training"))
+                .forEach(line -> listener.line("%-10s %s", line.getKey(), line.getValue()));
         return terms;
     }
 
@@ -400,11 +413,8 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
                         "check the id and the gateway, then repeat the command"));
     }
 
-    private TrainingOutcome.Trained deliver(
-            Session session, ProjectFollower.Finished run, ModelDelivery.LocalInputs inputs, Path folder)
-            throws IOException {
-        TrainingResult result = new ModelDelivery(session, trainer, listener, locations.out(), folder)
-                .deliver(run, inputs, List.of(run.project()));
+    private TrainingOutcome.Trained deliver(ModelDelivery delivery, ProjectFollower.Finished run, ModelDelivery.LocalInputs inputs) throws IOException {
+        TrainingResult result = delivery.deliver(run, inputs, List.of(run.project()), List.of(inputs.initial()));
         result.report(listener);
         return new TrainingOutcome.Trained(result, Optional.empty());
     }

@@ -51,7 +51,8 @@ public record SearchResult(List<SearchTrial> trials, Optional<SearchTrial> best)
                 "search again with other options, such as a smaller --learning-rate or another --seed"));
     }
 
-    public void report(TrainingListener listener) {
+    /** @param local whether the trials ran on this machine, where nothing is paid */
+    public void report(TrainingListener listener, boolean local) {
         listener.line("");
         listener.info("trials");
         TextTable.lines(table()).forEach(listener::info);
@@ -62,8 +63,7 @@ public record SearchResult(List<SearchTrial> trials, Optional<SearchTrial> best)
                     "these rates belong to the outer optimiser; do not pass them to --learning-rate, which turns it off");
         }
         best.ifPresent(trial -> listener.line(
-                "best       trial %d, by validation loss; all trials together paid %s ATN",
-                trial.number(), paid().twoDecimals()));
+                "best       trial %d, by validation loss%s", trial.number(), local ? "" : "; all trials together paid " + paid().twoDecimals() + " ATN"));
     }
 
     public Amount paid() {

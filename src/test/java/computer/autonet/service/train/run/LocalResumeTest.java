@@ -5,20 +5,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.api.Autonet;
 import computer.autonet.api.TrainOptions;
+import computer.autonet.api.TrainResult;
+import computer.autonet.app.Main;
 import computer.autonet.base.Hash;
 import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.protocol.message.Tag;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.plan.JobPlanner;
 import computer.autonet.service.train.plan.PenguinOrders;
+import computer.autonet.support.JsonMappers;
+import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +65,26 @@ class LocalResumeTest {
                 .hasMessageStartingWith("DATA_DIR_IN_USE");
         assertThat(Autonet.train(resuming("model")).hash()).isEqualTo(Autonet.train(penguins("whole")).hash());
         assertThat(Autonet.verify(folder.resolve("model"), PENGUINS).reproduced()).isTrue();
+    }
+
+    @Test
+    @Tag("integration")
+    void aFinishedRunKeepsNoFrozenWeightsAndStillDeliversAndVerifies() throws IOException {
+        Path text = Files.writeString(
+                folder.resolve("text.txt"), IntStream.range(0, 300).mapToObj(i -> "line " + i).collect(Collectors.joining(" ")));
+        Path run = folder.resolve("tuned-run");
+        TrainOptions options = TrainOptions.of(text).model(TinyLlama.write(folder.resolve("base")).toString())
+                .rounds(1).steps(2).solvers(1).out(folder.resolve("tuned")).dataDir(run);
+
+        TrainResult first = Autonet.train(options);
+
+        List<String> frozen = ModelFolder.read(first.folder()).manifest().frozen().values().stream().map(blob -> blob.id().toString()).toList();
+        try (Stream<Path> files = Files.walk(run)) {
+            assertThat(files.map(file -> String.valueOf(file.getFileName())).toList()).doesNotContainAnyElementsOf(frozen).doesNotContain("work");
+        }
+        assertThat(Main.run("verify", JsonMappers.JSON.readTree(first.json()).required("export").asText())).isZero();
+        assertThat(Autonet.train(options).hash()).isEqualTo(first.hash());
+        assertThatThrownBy(() -> Autonet.train(resuming("tuned"))).hasMessageStartingWith("DATA_MISSING");
     }
 
     @Test
