@@ -1,25 +1,12 @@
 package computer.autonet.api;
 
-import computer.autonet.ml.data.column.DateOrder;
-import computer.autonet.ml.data.dataset.LearningTask;
-import computer.autonet.ml.data.dataset.split.SplitChoice;
-import computer.autonet.ml.data.table.DecimalMark;
-import computer.autonet.ml.selection.ClassWeighting;
-import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainingEngine;
 import computer.autonet.support.UserError;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 
 /**
  * The immutable options of a training. Each method returns a changed copy, and has the meaning, default and limits of the flag of
@@ -72,7 +59,7 @@ public final class TrainOptions {
      * start with the JDK's {@code lib/libjsig.so} in {@code LD_PRELOAD}.
      */
     public TrainOptions engine(String name) {
-        return with(TrainOption.ENGINE, choose(TrainOption.ENGINE, name, EnumSet.allOf(TrainingEngine.class)));
+        return withAny(TrainOption.ENGINE, name);
     }
 
     /** The OpenCL device, by its number in {@code autonet device check}. */
@@ -92,7 +79,7 @@ public final class TrainOptions {
 
     /** {@code classification}, {@code regression}, {@code count}, {@code amount}, {@code tags} or {@code generation}. */
     public TrainOptions task(String name) {
-        return with(TrainOption.TASK, choose(TrainOption.TASK, name, EnumSet.allOf(LearningTask.class)));
+        return withAny(TrainOption.TASK, name);
     }
 
     /** Columns to leave out. */
@@ -112,12 +99,12 @@ public final class TrainOptions {
 
     /** {@code dmy}, {@code mdy} or {@code ymd}. */
     public TrainOptions dateOrder(String name) {
-        return with(TrainOption.DATE_ORDER, choose(TrainOption.DATE_ORDER, name, EnumSet.allOf(DateOrder.class)));
+        return withAny(TrainOption.DATE_ORDER, name);
     }
 
     /** The decimal mark: {@code point} or {@code comma}. */
     public TrainOptions decimal(String name) {
-        return with(TrainOption.DECIMAL, choose(TrainOption.DECIMAL, name, EnumSet.allOf(DecimalMark.class)));
+        return withAny(TrainOption.DECIMAL, name);
     }
 
     /** The encoding of a text file, such as {@code windows-1251}. */
@@ -147,7 +134,7 @@ public final class TrainOptions {
 
     /** With {@code auto}, the default, groups or an order in time that would flatter the score decide the split; {@code random} opts out. */
     public TrainOptions split(String name) {
-        return with(TrainOption.SPLIT, choose(TrainOption.SPLIT, name, EnumSet.allOf(SplitChoice.class)));
+        return withAny(TrainOption.SPLIT, name);
     }
 
     /** Keeps rows with the same value in this column on one side of the split. */
@@ -257,8 +244,7 @@ public final class TrainOptions {
 
     /** {@code balanced} or {@code none}. */
     public TrainOptions classWeight(String name) {
-        return with(
-                TrainOption.CLASS_WEIGHT, choose(TrainOption.CLASS_WEIGHT, name, EnumSet.allOf(ClassWeighting.class)));
+        return withAny(TrainOption.CLASS_WEIGHT, name);
     }
 
     /** Coordinators need not prove their replay. */
@@ -268,9 +254,7 @@ public final class TrainOptions {
 
     /** {@code fedavg}, {@code median}, {@code trimmed-mean} or {@code multi-krum}. */
     public TrainOptions aggregation(String name) {
-        return with(
-                TrainOption.AGGREGATION,
-                choose(TrainOption.AGGREGATION, name, EnumSet.complementOf(EnumSet.of(Aggregation.APPEND))));
+        return withAny(TrainOption.AGGREGATION, name);
     }
 
     /** The id of a court at which anyone can challenge a round. */
@@ -391,7 +375,7 @@ public final class TrainOptions {
         return with(TrainOption.MEMBER, List.of(names));
     }
 
-    /** Orders an encrypted training even if the same one exists with a public model. */
+    /** Insists on what {@link #members} does by default: the models are encrypted too. */
     public TrainOptions confidential(boolean value) {
         return with(TrainOption.CONFIDENTIAL, value);
     }
@@ -448,18 +432,25 @@ public final class TrainOptions {
         return with(TrainOption.KEYSTORE, new TrainOption.OwnerKeys(keys.file(), keys::signer, keys::identity));
     }
 
+    /**
+     * Sets an option by its flag, such as {@code --rounds}, for a program that has the names as data.
+     *
+     * @param value of the type that the option's own method takes; a {@code List} for several names
+     */
+    public TrainOptions option(String flag, Object value) {
+        return withAny(
+                AutonetException.guard(() -> TrainOption.flags().stream()
+                        .filter(option -> option.flag().equals(flag) && !TrainOption.CALLS.contains(option))
+                        .findFirst()
+                        .orElseThrow(() -> new UserError("FLAG_INVALID", flag + " is no option of a training", "see train --help"))),
+                value);
+    }
+
     private <T> TrainOptions with(TrainOption<T> option, T value) {
         return new TrainOptions(settings.with(option, value));
     }
 
-    private static <E extends Enum<E>> E choose(TrainOption<E> option, String name, Set<E> choices) {
-        Map<String, E> byName = new LinkedHashMap<>();
-        choices.forEach(
-                choice -> byName.put(choice.name().toLowerCase(Locale.ROOT).replace('_', '-'), choice));
-        return AutonetException.guard(() -> Optional.ofNullable(byName.get(name.toLowerCase(Locale.ROOT)))
-                .orElseThrow(() -> new UserError(
-                        "FLAG_INVALID",
-                        option.flag() + " is '" + name + "'",
-                        "give one of " + String.join(", ", byName.keySet()))));
+    private TrainOptions withAny(TrainOption<?> option, Object value) {
+        return new TrainOptions(AutonetException.guard(() -> settings.withAny(option, value)));
     }
 }

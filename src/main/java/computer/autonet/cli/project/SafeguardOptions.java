@@ -21,7 +21,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The flags of {@code project create} and {@code train} for forced errors, aggregation and challenges. */
+/** The flags of {@code project create} for forced errors, aggregation and challenges. */
 @Topic("Safeguards")
 public final class SafeguardOptions {
     @Option(names = "--no-forced-errors", description = "Do not make coordinators prove their replay.")
@@ -48,7 +48,7 @@ public final class SafeguardOptions {
     String window;
 
     /** Reads an aggregation rule's name. */
-    static final class RuleName implements ITypeConverter<Aggregation> {
+    public static final class RuleName implements ITypeConverter<Aggregation> {
         private static Stream<Aggregation> averagingRules() {
             return Arrays.stream(Aggregation.values()).filter(rule -> !rule.appendsTrees());
         }

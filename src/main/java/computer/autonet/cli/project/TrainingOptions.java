@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The model and training flags that {@code project create} and {@code train} have in common. */
+/** The model and training flags of {@code project create}. */
 @Topic("Model and training")
 public final class TrainingOptions {
     @Option(
@@ -62,14 +62,14 @@ public final class TrainingOptions {
             names = "--seed",
             paramLabel = "N",
             description =
-                    "Seeds the initial weights, the order of examples and the split that train makes (default: ${DEFAULT-VALUE}).")
+                    "Seeds the initial weights and the order of examples (default: ${DEFAULT-VALUE}).")
     public long seed = 1;
 
     @Option(
             names = "--solvers",
             paramLabel = "N",
             description =
-                    "Solvers that train in each round (default: ${DEFAULT-VALUE}; 1 for train --search on a network, and for most local trainings that set no schedule).")
+                    "Solvers that train in each round (default: ${DEFAULT-VALUE}).")
     public int solvers = 3;
 
     @Option(

@@ -5,6 +5,8 @@ import computer.autonet.ml.data.dataset.DataInspection;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.selection.ModelSelection;
 import computer.autonet.port.training.ModelDesigner;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
 import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -26,6 +29,21 @@ public final class DataCommand implements Runnable {
     @Spec
     CommandSpec spec = CommandSpec.create();
 
+    /** Gives {@code inspect} the flags with which {@code train} reads and splits data. */
+    static final class WithReadingFlags implements IModelTransformer {
+        static List<TrainOption<?>> options() {
+            return TrainOption.flags().stream()
+                    .filter(option -> option.help().topic() == TrainOption.Topic.READING || option.help().topic() == TrainOption.Topic.VALIDATION)
+                    .toList();
+        }
+
+        @Override
+        public CommandSpec transform(CommandSpec command) {
+            TrainFlags.addTo(command, options());
+            return command;
+        }
+    }
+
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "give a command: inspect");
@@ -33,14 +51,12 @@ public final class DataCommand implements Runnable {
 
     @Command(
             name = "inspect",
+ modelTransformer = WithReadingFlags.class,
             mixinStandardHelpOptions = true,
             description = "Check a table, a corpus or an image folder, and show how train will read and split it.",
             footer = "Example: autonet data inspect examples/penguins.csv --label species")
     int inspect(
             @Mixin OutputOptions output,
-            @Mixin ReadingFlags reading,
-            @Mixin WeightFlags weight,
-            @Mixin SplitFlags splitting,
             @Option(
                             names = "--test",
                             paramLabel = "DATA",
@@ -64,14 +80,12 @@ public final class DataCommand implements Runnable {
                             paramLabel = "PATH",
                             description = "A table, a text file, a folder of images or IDX files, or a zip of these.")
                     Path path) {
-        try (var importer = new DataImporter(
-                reading.options(),
-                splitting.options().weightedBy(Optional.ofNullable(weight.column)),
-                output::progress)) {
-            var choice = new ModelDesigner.Choice(Optional.ofNullable(model), 0, Optional.empty(), seed, List.of());
+        TrainSettings given = TrainFlags.given(output.command, WithReadingFlags.options());
+        try (var importer = new DataImporter(given.reading(), given.splitting(), output::progress)) {
+var choice = new ModelDesigner.Choice(Optional.ofNullable(model), 0, Optional.empty(), seed, List.of());
             DataInspection inspection = importer.withSplit(
                     importer.splitting(),
-                    splitting.choice,
+                    given.get(TrainOption.SPLIT),
                     reader -> model == null
                             ? reader.inspect(path, Optional.ofNullable(test), seed)
                             : reader.inspect(

@@ -7,7 +7,6 @@ import computer.autonet.api.TrainOptions;
 import computer.autonet.cli.progress.TrainingScreen;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
-import computer.autonet.service.train.TrainingEngine;
 import computer.autonet.terminal.CommonOptions;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.KeystoreOptions;
@@ -25,7 +24,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet train}: trains a model on the user's data, on an embedded network or through a gateway. */
@@ -63,29 +61,10 @@ import picocli.CommandLine.Spec;
 })
 public final class TrainCommand implements Callable<Integer>, LocalByDefault {
 
-    @Spec
-    CommandSpec spec = CommandSpec.create();
+    private CommandSpec spec = CommandSpec.create();
 
     @Mixin
     OutputOptions output = new OutputOptions();
-
-    @Mixin
-    ReadingFlags reading = new ReadingFlags();
-
-    @Mixin
-    WeightFlags weight = new WeightFlags();
-
-    @Mixin
-    SplitFlags splitting = new SplitFlags();
-
-    @Mixin
-    RecipeFlags recipe = new RecipeFlags();
-
-    @Mixin
-    NetworkFlags network = new NetworkFlags();
-
-    @Mixin
-    FederationFlags federation = new FederationFlags();
 
     @Mixin
     GatewayOptions gateway = new GatewayOptions();
@@ -101,75 +80,48 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
     @Nullable
     Path data;
 
-    @Option(
-            names = "--test",
-            paramLabel = "DATA",
-            description =
-                    "Measure the final model on this data, which is never uploaded. Default: the validation split.")
-    @Nullable
-    Path test;
+    @Spec
+    void declareFlags(CommandSpec command) {
+        spec = command;
+        TrainFlags.addTo(command, TrainOption.flags());
+    }
 
-    @Option(
-            names = "--probe",
-            paramLabel = "DATA",
-            description =
-                    "With --model conv-jepa or jepa: labelled images on which a linear classifier tests each round's embeddings. They are never uploaded.")
-    @Nullable
-    Path probe;
-
-    @Option(names = "--out", paramLabel = "DIR", description = "The model folder to write (default: ${DEFAULT-VALUE}).")
-    Path out = TrainSettings.DEFAULTS.get(TrainOption.OUT);
-
-    @Option(
-            names = "--data-dir",
-            paramLabel = "DIR",
-            description = "Holds the embedded network's journal and the exported logs. Default: a folder in .autonet.")
-    @Nullable
-    Path dataDir;
-
-    @Option(
-            names = "--threads",
-            paramLabel = "N",
-            description = "Threads for training; the model does not depend on them. Default: one per core, at most 8.")
-    int threads = TrainSettings.DEFAULTS.get(TrainOption.THREADS);
-
-    @Option(
-            names = "--engine",
-            paramLabel = "NAME",
-            description =
-                    "cpu, or opencl for LoRA on a GPU (experimental); both give the same model (default: ${DEFAULT-VALUE}).")
-    TrainingEngine engine = TrainSettings.DEFAULTS.get(TrainOption.ENGINE);
-
-    @Option(
-            names = "--device",
-            paramLabel = "N",
-            description = "With --engine opencl: a number from device check. Default: the fastest exact device.")
-    @Nullable
-    Integer device;
-
-    @Option(
-            names = "--estimate",
-            description =
-                    "Only print the expected time here and on a network, the cost and the upload. Spends and uploads nothing.")
-    boolean estimate;
+    private TrainSettings given() {
+        return TrainFlags.given(spec, TrainOption.flags());
+    }
 
     @Override
     public Integer call() {
-        String meanwhile = network.bounty == null
-                ? ". A funded project keeps running meanwhile, until project close cancels it"
-                : ". A funded bounty waits for your test rows meanwhile";
-        String advice = isRemote() && !federation.isGiven() ? meanwhile : "";
+        String meanwhile = isGiven("--bounty")
+                ? ". A funded bounty waits for your test rows meanwhile"
+                : ". A funded project keeps running meanwhile, until project close cancels it";
+        String advice = isRemote() && !isGiven("--federation") ? meanwhile : "";
         return TrainingScreen.show(output, advice, this::run);
     }
 
-    /** The options that the parsed flags stand for. */
+    /** The options that the parsed flags stand for. A flag that was not typed stays unset. */
     public TrainOptions options() {
-        return FlagBinding.of(this);
+        TrainSettings given = given();
+        TrainOptions options = data == null ? TrainOptions.withoutData() : TrainOptions.of(data);
+        for (TrainOption<?> option : given.given()) {
+            if (!TrainOption.CALLS.contains(option)) {
+                options = options.option(option.flag(), given.get(option));
+            }
+        }
+        options = options.keystore(new FlagKeyring(keystore));
+        if (!usesNetwork() || !hasGateway()) {
+            return options;
+        }
+        TrainOptions remote = keystore.identity(given.find(TrainOption.AS).orElse(null)).map(options::as).orElse(options).gateway(network(gateway));
+        return gateway.gateway.court()
+                .filter(court -> given.has(TrainOption.BUY_FEATURES) && !given.has(TrainOption.COURT))
+                .map(court -> remote.court(court.toString()))
+                .orElse(remote);
     }
 
     /** The network that these flags name. */
     public static RemoteNetwork network(GatewayOptions flags) {
-        return new FlagBinding.FlagNetwork(flags);
+        return new FlagNetwork(flags);
     }
 
     /** Runs the parsed command without printing, and returns its JSON result. An interrupt cancels it. */
@@ -181,11 +133,13 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
                 listener.accept(new Progress.Info("cancel     " + cancelCommand(funded.project())));
             }
         };
-        if (federation.dryRun) {
+        TrainSettings given = given();
+ boolean estimate = given.has(TrainOption.ESTIMATE);
+ if (given.has(TrainOption.DRY_RUN)) {
             return Autonet.dryRun(options(), withHint).json();
         }
         // A detached search is refused, so there is nothing to estimate.
-        if (network.detach && (!estimate || recipe.trials > 1)) {
+        if (given.has(TrainOption.DETACH) && (!estimate || given.isSearch())) {
             return Autonet.submit(options(), withHint).json();
         }
         return estimate
@@ -197,7 +151,7 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
 
         var flags = new ArrayList<>(List.of(
                 "--profile", "--gateway", "--ca", "--client-certificate", "--test", "--probe", "--out", "--data-dir"));
-        if (network.confidential || network.bounty != null) {
+        if (isGiven("--confidential") || isGiven("--bounty")) {
             flags.addAll(List.of("--as", "--keystore", "--password-file"));
         }
         return withGivenFlags("train --resume " + project, flags);
@@ -230,13 +184,13 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
         return command.toString();
     }
 
-    boolean isGiven(String flag) {
+    private boolean isGiven(String flag) {
         return spec.commandLine().getParseResult().hasMatchedOption(flag);
     }
 
     @Override
     public boolean usesNetwork() {
-        return isRemote() || federation.isGiven();
+        return isRemote() || isGiven("--federation");
     }
 
     /** Neither AUTONET_GATEWAY alone nor a profile that is not typed sends data to a network (INVITE-12). */
@@ -244,10 +198,10 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
         return isGiven("--gateway")
                 || ProfileOption.isNamed(spec)
                 || TrainSettings.NETWORK_ONLY.stream().map(TrainOption::flag).filter(flag -> !flag.equals("--resume")).anyMatch(this::isGiven)
-                || (network.resume != null && !TrainSettings.namesFolder(network.resume));
+                || (isGiven("--resume") && !TrainSettings.namesFolder(spec.findOption("--resume").getValue()));
     }
 
-    boolean hasGateway() {
+    private boolean hasGateway() {
         return isGiven("--gateway")
                 || ProfileOption.isNamed(spec)
                 || ProfileOption.variable("AUTONET_GATEWAY").isPresent();

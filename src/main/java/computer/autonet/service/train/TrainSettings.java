@@ -8,11 +8,13 @@ import computer.autonet.ml.selection.FamilyOption;
 import computer.autonet.ml.selection.InputSizes;
 import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Parse;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -56,6 +58,24 @@ public final class TrainSettings {
             changed.put(option, value);
         }
         return new TrainSettings(changed);
+    }
+
+    /** The same for a value whose type is known only now. An enum's value may be given by its name. */
+    @SuppressWarnings("unchecked") // The type is checked here, and a list's elements by toString().
+    public TrainSettings withAny(TrainOption<?> option, Object value) {
+        Object typed = value;
+        if (option.type().isEnum() && value instanceof String name) {
+            typed = option.choices().get(name.toLowerCase(Locale.ROOT));
+        } else if (value instanceof List<?> list) {
+            typed = list.stream().map(Object::toString).toList();
+        }
+        if (typed == null || !option.type().isInstance(typed)) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    option.flag() + " is '" + value + "'",
+                    option.type().isEnum() ? "give one of " + String.join(", ", option.choices().keySet()) : "give a value of the type " + option.type().getSimpleName());
+        }
+        return with((TrainOption<Object>) option, typed);
     }
 
     public TrainSettings without(TrainOption<?>... options) {

@@ -1,6 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.cli.train.ReadingFlags;
+import computer.autonet.api.ParsedFlags;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.NumericColumn;
@@ -18,7 +18,6 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import picocli.CommandLine;
 
 /** A preprocessing that was inferred from a table with the label {@code y}, and the notes about the latest file. */
 public final class ColumnFixture {
@@ -47,10 +46,8 @@ public final class ColumnFixture {
     }
 
     private static ReadOptions options(String... flags) {
-        var parsed = new ReadingFlags();
-        new CommandLine(parsed).setCaseInsensitiveEnumValuesAllowed(true).parseArgs(flags);
-        return parsed.options();
-    }
+        return ParsedFlags.of(flags).reading();
+}
 
     public static String table(String header, int count, IntFunction<String> row) {
         return IntStream.range(0, count).mapToObj(row).collect(Collectors.joining("\n", header + "\n", "\n"));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.cli.train.ReadingFlags;
+import computer.autonet.api.ParsedFlags;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.column.ValueAdjustment;
 import computer.autonet.ml.data.dataset.ColumnFixture;
@@ -31,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
 /** DATA-43: a model names no individual, and no rare value. */
 class StoredValuesTest {
@@ -112,8 +111,7 @@ class StoredValuesTest {
     @Test
     void aNewTrainingKeepsTheAddressesOfAnEarlierModelOnlyIfAFlagNamesThem() throws IOException {
         Preprocessing earlier = read(PATIENTS, ReaderRevision.FIFTH).model;
-        ReadOptions accepting = CommandLine.populateCommand(new ReadingFlags(), "--categorical=contact")
-                .options();
+        ReadOptions accepting = ParsedFlags.of("--categorical=contact").reading();
 
         assertThatThrownBy(() -> InheritedValues.check(earlier, ReadOptions.DEFAULTS))
                 .hasMessageEndingWith("--categorical contact");
