@@ -48,16 +48,8 @@ import picocli.CommandLine.Spec;
             "         autonet train test.csv --label y --profile alice --bounty 1000 --publish-data"
         })
 @CommonOptions({
-    "--label",
-    "--model",
-    "--out",
-    "--test",
-    "--text",
-    "--ignore",
-    "--rounds",
-    "--search",
-    "--from",
-    "--estimate"
+    "--label", "--model", "--out", "--test", "--text", "--ignore", "--task", "--rounds", "--epochs", "--search", "--from", "--seed",
+    "--threads", "--estimate", "--resume"
 })
 public final class TrainCommand implements Callable<Integer>, LocalByDefault {
 
@@ -76,7 +68,7 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
             arity = "0..1",
             paramLabel = "DATA",
             description =
-                    "A table (CSV, TSV, JSON Lines, xlsx or Parquet), a text file, a folder with one folder of images per class, a folder of IDX files, or an archive of these.")
+                    "A table (CSV, TSV, JSON Lines, xlsx or Parquet), a text file, a folder of images by class or of IDX files, or an archive of these.")
     @Nullable
     Path data;
 

@@ -88,7 +88,7 @@ public final class TrainOption<T> {
 
     public static final TrainOption<String> LABEL = value(Topic.READING, "--label", "COLUMN", String.class, "The column of a table to predict.");
     public static final TrainOption<String> TEXT = value(Topic.READING, "--text", "COLUMN", String.class, "Learn from this column of free text; with --model auto, also from the other columns.");
-    public static final TrainOption<LearningTask> TASK = value(Topic.READING, "--task", "TASK", LearningTask.class, "classification, regression, count, amount (never negative), tags (several per row), or generation for a language model. Default: one of the first two, by the label's values.");
+    public static final TrainOption<LearningTask> TASK = value(Topic.READING, "--task", "TASK", LearningTask.class, "classification, regression, count, amount (never negative), tags (several per row) or generation. Default: by the label's values.");
     public static final TrainOption<List<String>> IGNORE = list(Topic.READING, "--ignore", "COLUMN", Syntax.COLUMNS, "Columns to leave out.");
     public static final TrainOption<List<String>> CATEGORICAL = list(Topic.READING, "--categorical", "COLUMN", Syntax.COLUMNS, "Columns to read as categories, such as postal codes.");
     public static final TrainOption<List<String>> NUMERIC = list(Topic.READING, "--numeric", "COLUMN", Syntax.COLUMNS, "Columns whose numbers are used as they are, even if they look like identifiers or outliers.");
@@ -118,7 +118,7 @@ public final class TrainOption<T> {
     public static final TrainOption<Integer> COORDINATORS = value(Topic.MODEL, "--coordinators", "N", Integer.class, "Coordinators that verify each round (default: {default}).").orElse(3).fixed();
     public static final TrainOption<String> NAME = value(Topic.MODEL, "--name", "TEXT", String.class, "The project's public name in the console and in project list, up to 60 characters.").fixed();
     public static final TrainOption<Integer> ROUNDS = value(Topic.MODEL, "--rounds", "N", Integer.class, "Run exactly this many rounds. Default: until the validation loss stops improving, up to a limit.").fixed();
-    public static final TrainOption<Integer> EPOCHS = value(Topic.MODEL, "--epochs", "N", Integer.class, "Read every training example this many times, in at least 3 rounds. Replaces --rounds and --steps.").fixed();
+    public static final TrainOption<Integer> EPOCHS = value(Topic.MODEL, "--epochs", "N", Integer.class, "Read each example this often, in place of --rounds and --steps.").fixed();
     public static final TrainOption<Double> BETA = value(Topic.MODEL, "--beta", "BETA", Double.class, "With preference pairs: DPO's beta, up to 1. A higher one keeps the model closer to its start. Default: 0.1.").fixed();
     public static final TrainOption<Double> LEARNING_RATE = value(Topic.MODEL, "--learning-rate", "RATE", Double.class, "The first round's rate, such as 0.003; it falls from round to round, except for trees. Turns the outer optimiser off. Default: chosen for the model.").fixed();
     public static final TrainOption<Integer> SAMPLES = value(Topic.MODEL, "--samples", "N", Integer.class, "Have coordinators replay this many segments of each training; 0 replays all. Default: a checker repeats each training while the next round runs.").fixed();
