@@ -85,9 +85,8 @@ public final class TrainSettings {
     }
 
     /** The given value. */
-    @SuppressWarnings("unchecked")
-    public // with() stores only values of the option's type.
-    <T> Optional<T> find(TrainOption<T> option) {
+    @SuppressWarnings("unchecked") // with() stores only values of the option's type.
+    public <T> Optional<T> find(TrainOption<T> option) {
         return Optional.ofNullable((T) values.get(option));
     }
 

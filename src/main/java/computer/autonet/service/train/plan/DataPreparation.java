@@ -1,5 +1,6 @@
 package computer.autonet.service.train.plan;
 
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
@@ -44,7 +45,7 @@ public record DataPreparation(
     /** Reads the data for a new training. The result's planner has the split that was found or inherited among its settings. */
     public static DataPreparation of(TrainWorkflow workflow, Path path, JobPlanner given, JobPlanner.Scaling scaling) {
         DataImporter importer = workflow.importer();
-        if (!importer.options().revision().isAtLeast(ReaderRevision.SIXTH)) {
+        if (!importer.options().revision().has(ReaderFeature.ADAPTIVE_SPLIT)) {
             return asRecorded(workflow, path, given, scaling, false);
         }
         Optional<EarlierTraining> earlier =

@@ -1,7 +1,7 @@
 package computer.autonet.service.train.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.data.dataset.advice.ScoreCaveat;
@@ -103,7 +103,7 @@ public record EarlierTraining(JsonNode training) {
         Optional<Path> separate = importer.splitting().validation();
         Map<String, String> digest = importer.digest(separate.orElse(path));
         if (hasLearned(digest)) {
-            if (importer.options().revision().isAtLeast(ReaderRevision.SIXTH) && differsOnlyInWeights(planner)) {
+            if (importer.options().revision().has(ReaderFeature.UNSEEN_SCORES) && differsOnlyInWeights(planner)) {
                 return Optional.empty();
             }
             var caveat = new ScoreCaveat(

@@ -1,6 +1,6 @@
 package computer.autonet.service.train.plan;
 
-import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.data.tasks.EnvironmentCheck;
@@ -171,7 +171,7 @@ public final class EnvironmentPreparation {
                 generated ? description.chat().or(() -> Optional.of(false)) : description.chat())) {
             int needed = encoder.longestTruth(check.answeredByTruth());
             int usual = needed > DEFAULT_ANSWER_TOKENS
-                            && importer.options().revision().isAtLeast(ReaderRevision.SIXTH)
+                            && importer.options().revision().has(ReaderFeature.FITTED_LENGTHS)
                     ? Math.min(Environment.MAX_ANSWER_TOKENS, needed + SPARE_TOKENS)
                     : DEFAULT_ANSWER_TOKENS;
             int answerTokens = options.has(TrainOption.ANSWER_TOKENS)

@@ -1,6 +1,7 @@
 package computer.autonet.service.train.plan;
 
 import computer.autonet.engine.work.training.replay.OpenedTrace;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.model.ClassWeights;
@@ -76,7 +77,7 @@ public record JobPlanner(TrainSettings settings, DefaultsSource source) {
         if (source != DefaultsSource.UNDECIDED) {
             return this;
         }
-        if (!revision.isAtLeast(ReaderRevision.FIFTH)) {
+        if (!revision.has(ReaderFeature.LOCAL_DEFAULTS)) {
             return new JobPlanner(settings);
         }
         // A larger validation set would include rows that the earlier model has learned.
@@ -123,7 +124,7 @@ public record JobPlanner(TrainSettings settings, DefaultsSource source) {
                 ClassWeights.of(initial.manifest()).isBalanced() ? ClassWeighting.BALANCED : ClassWeighting.NONE;
         UnaryOperator<SavedModel> byClass = settings.find(TrainOption.CLASS_WEIGHT)
                 .orElse(inherited)
-                .forData(data, weighted && revision.isAtLeast(ReaderRevision.FOURTH));
+                .forData(data, weighted && revision.has(ReaderFeature.WEIGHTED_ROWS));
         return weighted ? model -> withRowWeights(byClass.apply(model)) : byClass;
     }
 

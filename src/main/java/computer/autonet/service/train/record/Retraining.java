@@ -60,7 +60,10 @@ final class Retraining {
         DispatchingTrainer trainer = DispatchingTrainer.withProgress(threads);
         ReaderRevision reader = record.data().reader();
         requireReleased(reader);
-        ReadOptions reading = reader.isCurrent() ? settings.reading().atMost(reader) : settings.reading();
+        ReadOptions reading = switch (reader) {
+ case FIRST, SECOND -> settings.reading();
+ default -> settings.reading().atMost(reader);
+ };
         try (var importer = new DataImporter(reading, settings.splitting(), listener::relay)) {
             return run(
                     new TrainWorkflow(
@@ -90,7 +93,7 @@ final class Retraining {
             case V2 -> ReaderRevision.FIFTH;
             case V3 -> reader;
         };
-        if (!latest.isAtLeast(reader)) {
+        if (reader.compareTo(latest) > 0) {
             throw new ModelMismatch("no release wrote this version of the record with this reader");
         }
     }

@@ -87,7 +87,8 @@ public final class LocalResume {
                         "DATA_MISSING",
                         "the run in " + run.path() + " cannot continue from its journal alone",
                         "add --resume " + Program.word(run.path().toString()) + " to the command that began it"));
-        var progress = new TrainingProgress(workflow.listener(), System::currentTimeMillis);
+        workflow.listener().line("resuming   the run in %s from its journal", run.path());
+ var progress = new TrainingProgress(workflow.listener(), System::currentTimeMillis);
         ModelDelivery.LocalInputs inputs;
         TrainingOutcome.Trained trained;
         try (var network = new EmbeddedNetwork(run, terms, role -> workflow.trainer(), progress)) {

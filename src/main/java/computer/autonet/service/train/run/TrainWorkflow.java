@@ -5,6 +5,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.client.encryption.ProjectCiphers;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.data.dataset.advice.InheritedValues;
@@ -105,7 +106,7 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
         JobPlanner planner = read.planner();
         ImportedData data = read.inputs().data();
         TrainingJob planned = planner.job(read.inputs().initial(), data, scaling);
-        TrainingJob job = importer.options().revision().isCurrent() ? planner.adapted(planned) : planned;
+        TrainingJob job = importer.options().revision().has(ReaderFeature.TUNED_SCHEDULE) ? planner.adapted(planned) : planned;
         SavedModel initial = job.initial();
         trainer.requireDeviceRoom(initial.manifest());
         Interruptibly.join(trainer.withBlobs(initial.frozenSource()).warmUp(initial.manifest()));
