@@ -123,7 +123,6 @@ public final class Autonet {
         return new InferCall(options, listener).predict();
     }
 
-
     /** Times a sample of the file on this machine. It spends and uploads nothing. */
     public static InferEstimate estimateInfer(InferOptions options, Consumer<? super Progress> listener) {
         return new InferCall(options, listener).estimate();

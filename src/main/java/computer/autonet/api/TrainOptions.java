@@ -420,7 +420,6 @@ public final class TrainOptions {
         return with(TrainOption.COHORT, value);
     }
 
-
     /** Trains on this network. Without it, no data leaves the machine. */
     public TrainOptions gateway(RemoteNetwork network) {
         Objects.requireNonNull(network);
@@ -442,7 +441,8 @@ public final class TrainOptions {
                 AutonetException.guard(() -> TrainOption.flags().stream()
                         .filter(option -> option.flag().equals(flag) && !TrainOption.CALLS.contains(option))
                         .findFirst()
-                        .orElseThrow(() -> new UserError("FLAG_INVALID", flag + " is no option of a training", "see train --help"))),
+                        .orElseThrow(() -> new UserError(
+                                "FLAG_INVALID", flag + " is no option of a training", "see train --help"))),
                 value);
     }
 

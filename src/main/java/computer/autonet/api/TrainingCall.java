@@ -43,7 +43,6 @@ final class TrainingCall implements TrainingListener {
         });
     }
 
-
     <T> T run(Callable<T> work) {
         try (var scope = ProgressScope.open(this::metered)) {
             return AutonetException.guard(work);

@@ -70,7 +70,7 @@ class AutonetTest {
                 "uploading shard",
                 "the budget is paid",
                 "training   ",
- "    1 ",
+                "    1 ",
                 "the model is saved")) {
             assertFails(
                     "INTERRUPTED",

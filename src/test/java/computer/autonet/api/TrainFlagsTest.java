@@ -44,22 +44,26 @@ class TrainFlagsTest {
             assertThat(settings.given()).map(TrainOption::flag).containsExactly(flag.longestName(), "--keystore");
             TrainOption<?> option = settings.given().get(0);
             assertThat(settings.get(option).toString()).containsIgnoringCase(value);
-            });
+        });
     }
 
     @Test
     void everyOptionHasItsOwnMethodInTheLibrary() {
         assertThat(TrainOption.flags())
                 .filteredOn(option -> !TrainOption.CALLS.contains(option))
-                .map(option -> option == TrainOption.MEMBER ? "members" : option.flag().replace("-", ""))
-                .isSubsetOf(Stream.of(TrainOptions.class.getMethods()).map(method -> method.getName().toLowerCase(Locale.ROOT)).toList());
+                .map(option ->
+                        option == TrainOption.MEMBER ? "members" : option.flag().replace("-", ""))
+                .isSubsetOf(Stream.of(TrainOptions.class.getMethods())
+                        .map(method -> method.getName().toLowerCase(Locale.ROOT))
+                        .toList());
     }
 
     @Test
     void anOptionByItsFlagNeedsAValueOfItsType() {
         TrainOptions options = TrainOptions.withoutData();
 
-        assertThat(options.option("--aggregation", "trimmed-mean").settings.get(TrainOption.AGGREGATION)).isEqualTo(Aggregation.TRIMMED_MEAN);
+        assertThat(options.option("--aggregation", "trimmed-mean").settings.get(TrainOption.AGGREGATION))
+                .isEqualTo(Aggregation.TRIMMED_MEAN);
         assertThatThrownBy(() -> options.option("--aggregation", "append")).hasMessageContaining("give one of fedavg");
         assertThatThrownBy(() -> options.option("--rounds", "3")).hasMessageContaining("Integer");
         assertThatThrownBy(() -> options.option("--estimate", true)).hasMessageContaining("no option");

@@ -96,7 +96,8 @@ class ModelFoldersCompatTest {
                 "the stakes of the recorded training have expired");
         release.unpack("train-killed", folder);
 
-        assertThat(SingleNode.refused(words(command))).contains("RUN_UNFINISHED", "train --resume " + folder.resolve("journal"));
+        assertThat(SingleNode.refused(words(command)))
+                .contains("RUN_UNFINISHED", "train --resume " + folder.resolve("journal"));
         JsonNode result = run(command, "--resume=" + folder.resolve("journal"));
 
         assertContains("train", result, command.required("expect"));
@@ -117,12 +118,17 @@ class ModelFoldersCompatTest {
     void learn18AKilledTrainingContinuesFromItsJournalAlone(Released release) throws Exception {
         JsonNode command = release.expected().path("training");
         assumeTrue(
-                Instant.now().getEpochSecond() < command.required("resumesUntil").asLong(),
+                Instant.now().getEpochSecond()
+                        < command.required("resumesUntil").asLong(),
                 "the stakes of the recorded training have expired");
         release.unpack("train-killed", folder);
 
-        JsonNode result = new ObjectMapper().readTree(Printed.by(
-                "train", "--resume=" + folder.resolve("journal"), "--out=" + folder.resolve("model"), "--json"));
+        JsonNode result = new ObjectMapper()
+                .readTree(Printed.by(
+                        "train",
+                        "--resume=" + folder.resolve("journal"),
+                        "--out=" + folder.resolve("model"),
+                        "--json"));
 
         assertContains("train", result, command.required("expect"));
         assertThat(result.required("warnings").toString()).contains("may hold identifiers");
@@ -205,7 +211,7 @@ class ModelFoldersCompatTest {
         }
         words.add("--json");
         words.addAll(List.of(flags));
- return words.toArray(String[]::new);
+        return words.toArray(String[]::new);
     }
 
     /** Allows additional keys, but no additional rows. */

@@ -61,15 +61,13 @@ public final class TrainingOptions {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description =
-                    "Seeds the initial weights and the order of examples (default: ${DEFAULT-VALUE}).")
+            description = "Seeds the initial weights and the order of examples (default: ${DEFAULT-VALUE}).")
     public long seed = 1;
 
     @Option(
             names = "--solvers",
             paramLabel = "N",
-            description =
-                    "Solvers that train in each round (default: ${DEFAULT-VALUE}).")
+            description = "Solvers that train in each round (default: ${DEFAULT-VALUE}).")
     public int solvers = 3;
 
     @Option(

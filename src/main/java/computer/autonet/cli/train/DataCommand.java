@@ -33,7 +33,8 @@ public final class DataCommand implements Runnable {
     static final class WithReadingFlags implements IModelTransformer {
         static List<TrainOption<?>> options() {
             return TrainOption.flags().stream()
-                    .filter(option -> option.help().topic() == TrainOption.Topic.READING || option.help().topic() == TrainOption.Topic.VALIDATION)
+                    .filter(option -> option.help().topic() == TrainOption.Topic.READING
+                            || option.help().topic() == TrainOption.Topic.VALIDATION)
                     .toList();
         }
 
@@ -51,7 +52,7 @@ public final class DataCommand implements Runnable {
 
     @Command(
             name = "inspect",
- modelTransformer = WithReadingFlags.class,
+            modelTransformer = WithReadingFlags.class,
             mixinStandardHelpOptions = true,
             description = "Check a table, a corpus or an image folder, and show how train will read and split it.",
             footer = "Example: autonet data inspect examples/penguins.csv --label species")
@@ -82,7 +83,7 @@ public final class DataCommand implements Runnable {
                     Path path) {
         TrainSettings given = TrainFlags.given(output.command, WithReadingFlags.options());
         try (var importer = new DataImporter(given.reading(), given.splitting(), output::progress)) {
-var choice = new ModelDesigner.Choice(Optional.ofNullable(model), 0, Optional.empty(), seed, List.of());
+            var choice = new ModelDesigner.Choice(Optional.ofNullable(model), 0, Optional.empty(), seed, List.of());
             DataInspection inspection = importer.withSplit(
                     importer.splitting(),
                     given.get(TrainOption.SPLIT),

@@ -10,24 +10,24 @@ import computer.autonet.terminal.SessionSource;
 import java.time.Duration;
 
 /** The network that the flags of a gateway name. */
-    record FlagNetwork(GatewayOptions flags) implements RemoteNetwork, SessionSource {
-        @Override
-        public Session open() {
-            return flags.open(new GrpcConnector());
-        }
-
-        @Override
-        public RemoteGateway connect() {
-            return GrpcConnector.forSession(flags.gateway, timeout());
-        }
-
-        @Override
-        public HostPort address() {
-            return flags.gateway.address();
-        }
-
-        @Override
-        public Duration timeout() {
-            return flags.checkedTimeout();
-        }
+record FlagNetwork(GatewayOptions flags) implements RemoteNetwork, SessionSource {
+    @Override
+    public Session open() {
+        return flags.open(new GrpcConnector());
     }
+
+    @Override
+    public RemoteGateway connect() {
+        return GrpcConnector.forSession(flags.gateway, timeout());
+    }
+
+    @Override
+    public HostPort address() {
+        return flags.gateway.address();
+    }
+
+    @Override
+    public Duration timeout() {
+        return flags.checkedTimeout();
+    }
+}

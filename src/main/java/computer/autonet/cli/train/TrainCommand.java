@@ -48,8 +48,21 @@ import picocli.CommandLine.Spec;
             "         autonet train test.csv --label y --profile alice --bounty 1000 --publish-data"
         })
 @CommonOptions({
-    "--label", "--model", "--out", "--test", "--text", "--ignore", "--task", "--rounds", "--epochs", "--search", "--from", "--seed",
-    "--threads", "--estimate", "--resume"
+    "--label",
+    "--model",
+    "--out",
+    "--test",
+    "--text",
+    "--ignore",
+    "--task",
+    "--rounds",
+    "--epochs",
+    "--search",
+    "--from",
+    "--seed",
+    "--threads",
+    "--estimate",
+    "--resume"
 })
 public final class TrainCommand implements Callable<Integer>, LocalByDefault {
 
@@ -104,8 +117,12 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
         if (!usesNetwork() || !hasGateway()) {
             return options;
         }
-        TrainOptions remote = keystore.identity(given.find(TrainOption.AS).orElse(null)).map(options::as).orElse(options).gateway(network(gateway));
-        return gateway.gateway.court()
+        TrainOptions remote = keystore.identity(given.find(TrainOption.AS).orElse(null))
+                .map(options::as)
+                .orElse(options)
+                .gateway(network(gateway));
+        return gateway.gateway
+                .court()
                 .filter(court -> given.has(TrainOption.BUY_FEATURES) && !given.has(TrainOption.COURT))
                 .map(court -> remote.court(court.toString()))
                 .orElse(remote);
@@ -126,8 +143,8 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
             }
         };
         TrainSettings given = given();
- boolean estimate = given.has(TrainOption.ESTIMATE);
- if (given.has(TrainOption.DRY_RUN)) {
+        boolean estimate = given.has(TrainOption.ESTIMATE);
+        if (given.has(TrainOption.DRY_RUN)) {
             return Autonet.dryRun(options(), withHint).json();
         }
         // A detached search is refused, so there is nothing to estimate.
@@ -189,8 +206,13 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
     private boolean isRemote() {
         return isGiven("--gateway")
                 || ProfileOption.isNamed(spec)
-                || TrainSettings.NETWORK_ONLY.stream().map(TrainOption::flag).filter(flag -> !flag.equals("--resume")).anyMatch(this::isGiven)
-                || (isGiven("--resume") && !TrainSettings.namesFolder(spec.findOption("--resume").getValue()));
+                || TrainSettings.NETWORK_ONLY.stream()
+                        .map(TrainOption::flag)
+                        .filter(flag -> !flag.equals("--resume"))
+                        .anyMatch(this::isGiven)
+                || (isGiven("--resume")
+                        && !TrainSettings.namesFolder(
+                                spec.findOption("--resume").getValue()));
     }
 
     private boolean hasGateway() {

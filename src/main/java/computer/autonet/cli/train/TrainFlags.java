@@ -44,8 +44,12 @@ final class TrainFlags {
         return (switch (option.syntax()) {
                     case PLAIN -> flag;
                     case NAMES -> flag.auxiliaryTypes(String.class).splitRegex(",");
-                    case COLUMNS -> flag.auxiliaryTypes(String.class).splitRegex(UNESCAPED_COMMA).splitRegexSynopsisLabel(",");
-                    case WORDS -> flag.auxiliaryTypes(String.class).splitRegex(",").arity("1..*");
+                    case COLUMNS ->
+                        flag.auxiliaryTypes(String.class)
+                                .splitRegex(UNESCAPED_COMMA)
+                                .splitRegexSynopsisLabel(",");
+                    case WORDS ->
+                        flag.auxiliaryTypes(String.class).splitRegex(",").arity("1..*");
                     case FLOAT -> flag.type(Float.class);
                     case SHARE -> flag.converters(new ShareConverter());
                     case SECONDS -> flag.converters(new TimeConverters.Seconds());
@@ -55,7 +59,9 @@ final class TrainFlags {
 
     private static String fallback(TrainOption<?> option) {
         Object value = option.fallback();
-        return value instanceof Double number ? Float.toString(number.floatValue()) : String.valueOf(value).toLowerCase(Locale.ROOT);
+        return value instanceof Double number
+                ? Float.toString(number.floatValue())
+                : String.valueOf(value).toLowerCase(Locale.ROOT);
     }
 
     /** The values of those options whose flags the user typed. */
@@ -76,7 +82,8 @@ final class TrainFlags {
             return Parse.time(option.flag(), parsed.toString());
         }
         if (option.syntax() == TrainOption.Syntax.COLUMNS) {
-            return ((List<?>) parsed).stream().map(name -> name.toString().replace("\\,", ",")).toList();
+            return ((List<?>) parsed)
+                    .stream().map(name -> name.toString().replace("\\,", ",")).toList();
         }
         return parsed instanceof Float number ? (Object) number.doubleValue() : parsed;
     }

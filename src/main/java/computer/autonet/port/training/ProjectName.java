@@ -44,7 +44,8 @@ public record ProjectName(Optional<String> title, String key, Optional<String> c
 
     /** Whether {@code train} wrote it, with this command's fingerprint or with none. */
     public boolean mayBelongTo(String fingerprint) {
-        return UNTITLED.matcher(key).matches() && command.map(fingerprint::equals).orElse(true);
+        return UNTITLED.matcher(key).matches()
+                && command.map(fingerprint::equals).orElse(true);
     }
 
     /** The name as people see it. Anybody can create a project, so it is untrusted text. */

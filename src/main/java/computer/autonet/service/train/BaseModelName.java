@@ -34,7 +34,8 @@ public final class BaseModelName {
     /** Whether {@code train} would read the value as a path in the working directory. */
     public static boolean isLocal(TrainSettings settings) {
         return settings.find(TrainOption.MODEL)
-                .filter(name -> !isKeyword(name, settings) && PathNames.existing(name).isPresent())
+                .filter(name ->
+                        !isKeyword(name, settings) && PathNames.existing(name).isPresent())
                 .isPresent();
     }
 

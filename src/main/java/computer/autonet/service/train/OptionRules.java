@@ -68,7 +68,7 @@ public record OptionRules(TrainSettings settings) {
         if (settings.has(TrainOption.FEDERATION)) {
             MemberOptions.check(settings);
             requireRange(TrainOption.THREADS, 1, MAX_THREADS);
-            
+
             return;
         }
         refuse(
@@ -95,14 +95,16 @@ public record OptionRules(TrainSettings settings) {
         if (resumesFolder) {
             refuse(
                     Stream.concat(
-                                    TrainSettings.NETWORK_ONLY.stream().filter(option -> !option.equals(TrainOption.RESUME)),
+                                    TrainSettings.NETWORK_ONLY.stream()
+                                            .filter(option -> !option.equals(TrainOption.RESUME)),
                                     Stream.of(TrainOption.GATEWAY, TrainOption.ESTIMATE))
                             .toList(),
                     "does not apply to --resume with the folder of a local run",
                     "leave it out");
         }
         // A local run's own command may be repeated with --resume.
-        boolean onlyResumes = settings.has(TrainOption.RESUME) && !(resumesFolder && settings.source().isPresent());
+        boolean onlyResumes = settings.has(TrainOption.RESUME)
+                && !(resumesFolder && settings.source().isPresent());
         if (settings.has(TrainOption.DETACH) || onlyResumes) {
             refuse(
                     List.of(TrainOption.REFIT),
@@ -121,12 +123,11 @@ public record OptionRules(TrainSettings settings) {
         if (settings.isRemote() && !settings.has(TrainOption.GATEWAY) && !estimate) {
             throw new UserError(
                     "FLAG_INVALID",
-                    settings.networkOption().orElseThrow()
-                                    .flag() + " needs a network",
+                    settings.networkOption().orElseThrow().flag() + " needs a network",
                     "add --gateway HOST:PORT or --profile NAME; a local run needs no such flag, and continues when its command is repeated");
         }
         if (onlyResumes) {
- if (settings.given().stream().anyMatch(TrainOption::fixedByProject)) {
+            if (settings.given().stream().anyMatch(TrainOption::fixedByProject)) {
                 throw new UserError(
                         "FLAG_INVALID",
                         "--resume follows a project whose data and options are fixed",

@@ -73,7 +73,10 @@ public final class TrainSettings {
             throw new UserError(
                     "FLAG_INVALID",
                     option.flag() + " is '" + value + "'",
-                    option.type().isEnum() ? "give one of " + String.join(", ", option.choices().keySet()) : "give a value of the type " + option.type().getSimpleName());
+                    option.type().isEnum()
+                            ? "give one of "
+                                    + String.join(", ", option.choices().keySet())
+                            : "give a value of the type " + option.type().getSimpleName());
         }
         return with((TrainOption<Object>) option, typed);
     }
@@ -111,7 +114,9 @@ public final class TrainSettings {
     /** The first given option that asks for a network. */
     public Optional<TrainOption<?>> networkOption() {
         return NETWORK_ONLY.stream()
-                .filter(option -> has(option) && !(option.equals(TrainOption.RESUME) && resumedFolder().isPresent()))
+                .filter(option -> has(option)
+                        && !(option.equals(TrainOption.RESUME)
+                                && resumedFolder().isPresent()))
                 .findFirst();
     }
 

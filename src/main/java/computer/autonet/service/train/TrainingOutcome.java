@@ -45,8 +45,8 @@ public sealed interface TrainingOutcome {
      * @param purchase empty if an earlier command bought them
      * @param reads how often training found a row's features in the file
      */
-    record FeatureUse(Path file, Optional<PurchaseSummary> purchase, BoughtFeatures bought, long reads, long computedHere) {}
-
+    record FeatureUse(
+            Path file, Optional<PurchaseSummary> purchase, BoughtFeatures bought, long reads, long computedHere) {}
 
     /** A funded project that continues without its owner. */
     record Detached(ProcessId project, ProjectTerms terms, Optional<ProcessId> proposal) implements TrainingOutcome {}
@@ -89,12 +89,7 @@ public sealed interface TrainingOutcome {
      * @param rowsSeen whether the {@code --from} model was trained on the test rows
      */
     record BountyDetails(
-            Amount amount,
-            Amount stake,
-            Metric metric,
-            BountyBaseline.Score alone,
-            BountyFloor floor,
-            boolean rowsSeen)
+            Amount amount, Amount stake, Metric metric, BountyBaseline.Score alone, BountyFloor floor, boolean rowsSeen)
             implements EstimateDetails {}
 
     /** What taking part in a federation would disclose and spend. */

@@ -34,7 +34,8 @@ public record TrainingResult(
 
     /** A project's settings for people, by name. */
     public static Map<String, String> describe(ProjectTerms terms) {
-        return RecordedRecipe.of(terms).describe(ModelDefinition.of(terms.recipe()), Oversight.of(terms), RecordVersion.V2);
+        return RecordedRecipe.of(terms)
+                .describe(ModelDefinition.of(terms.recipe()), Oversight.of(terms), RecordVersion.V2);
     }
 
     public Metric metric() {
@@ -73,8 +74,8 @@ public record TrainingResult(
                 "verify     %s verify %s%s",
                 Program.called(), TerminalText.escape(Program.word(out.toString())), verifyFlags);
         if (!local) {
-run.bounty().ifPresentOrElse(shares -> shares.report(listener), () -> reportPay(listener));
-}
+            run.bounty().ifPresentOrElse(shares -> shares.report(listener), () -> reportPay(listener));
+        }
         listener.line(
                 "audit      %s verify %s", Program.called(), TerminalText.escape(Program.word(export.toString())));
     }

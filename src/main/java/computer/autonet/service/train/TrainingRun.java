@@ -81,10 +81,7 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
         boolean estimate = settings.has(TrainOption.ESTIMATE);
         if (!settings.isRemote() && !estimate) {
             Preloader.start();
-            return workflow.embedded(
-                    source,
-                    JobPlanner.local(
-                            settings));
+            return workflow.embedded(source, JobPlanner.local(settings));
         }
         List<Identity> members =
                 MemberArguments.resolve(

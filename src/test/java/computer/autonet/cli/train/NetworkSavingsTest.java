@@ -76,8 +76,8 @@ class NetworkSavingsTest {
 
     @Test
     void aSearchHasOneSolver() throws Exception {
- new StaffedNode(folder, "", Optional.empty()).run(KnownVersions.latest(), node -> {
-var runs = new TrainRuns(folder);
+        new StaffedNode(folder, "", Optional.empty()).run(KnownVersions.latest(), node -> {
+            var runs = new TrainRuns(folder);
             List<Object> job = List.of(
                     TrainRuns.PENGUINS,
                     "--label=species",

@@ -70,7 +70,7 @@ class TrainCommandTest {
                 .containsPattern("\nlocal +free of charge.*\ntraining +2 rounds.*\n\nround ")
                 .containsSubsequence("\n\nresult ", "\naccuracy ", "\nsaved ")
                 .doesNotContain("ATN", "paid");
-}
+    }
 
     @Test
     void classWeightsAreRefusedForANumber() {

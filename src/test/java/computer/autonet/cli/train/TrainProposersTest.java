@@ -88,7 +88,6 @@ class TrainProposersTest {
                 .contains("--proposers chooses among levels");
     }
 
-
     /** The project needs a fourth solver, which starts only when the proposer has staked. */
     @Test
     @Tag("faults")

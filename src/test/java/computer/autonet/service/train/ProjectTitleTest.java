@@ -149,16 +149,22 @@ class ProjectTitleTest {
             try (var penguins = new PenguinOrders()) {
                 var session = new Session(node.api(), new HostPort("localhost", 0), Duration.ofMinutes(2), () -> {});
                 var offer = new TrainingOffer(
-                        Amount.ofTokens(20), List.of(), Optional.of(PhaseTimes.each(600_000)), Optional.empty(), Optional.empty());
+                        Amount.ofTokens(20),
+                        List.of(),
+                        Optional.of(PhaseTimes.each(600_000)),
+                        Optional.empty(),
+                        Optional.empty());
                 ProcessId earlier = new ProjectLauncher(session, Town.key(0), TrainingListener.NONE)
                         .launch(penguins.order("--rounds=2", "--steps=6"), offer, Optional.empty(), true)
                         .get(0);
 
-                assertThat(SingleNode.refused(runs.command("m", job, "--seed=8"))).contains("RUN_UNFINISHED", "train --resume " + earlier.brief());
+                assertThat(SingleNode.refused(runs.command("m", job, "--seed=8")))
+                        .contains("RUN_UNFINISHED", "train --resume " + earlier.brief());
                 assertThat(Town.get(node.client().processes(Kind.PROJECT))).hasSize(3);
                 assertThat(runs.train("m", job).get("project")).isEqualTo(unnamed);
 
-                Printed.by(TrainRuns.words("project", "close", earlier, gateway, TrainRuns.identity(folder, "keys", "owner")));
+                Printed.by(TrainRuns.words(
+                        "project", "close", earlier, gateway, TrainRuns.identity(folder, "keys", "owner")));
                 assertThat(runs.train("m", job, "--seed=8").get("project")).isNotIn(unnamed, named);
             }
         }

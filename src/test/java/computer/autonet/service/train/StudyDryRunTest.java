@@ -97,7 +97,7 @@ class StudyDryRunTest {
                 .hasMessageContaining("applies only to --federation");
         TrainOptions options = member("evaluate=" + Hash.digest("model").toHex());
         assertThatThrownBy(() -> dryRun(options.maxEpsilon(Double.NaN))).hasMessageContaining("out of range");
-        
+
         assertThatThrownBy(() -> dryRun(options)).hasMessageContaining("--from");
     }
 

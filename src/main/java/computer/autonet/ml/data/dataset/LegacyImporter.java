@@ -26,23 +26,22 @@ final class LegacyImporter extends DataImporter {
     private final byte[] stored;
     private final Preprocessing parsed;
 
-
     LegacyImporter(ScratchFolder scratch, SourceOpener sources, byte[] stored) {
         super(scratch, sources, new DataNotes(line -> {}));
         this.stored = stored.clone();
         this.parsed = Preprocessing.from(Map.of(Preprocessing.FILE, stored));
- require(sources.splitting().equals(SplitOptions.RANDOM));
-}
+        require(sources.splitting().equals(SplitOptions.RANDOM));
+    }
 
     @Override
     public DataAnalysis analyze(Path path, Supplier<Path> pretrained, TextUse textUse) {
-        require(textUse == TextUse.ALONE );
+        require(textUse == TextUse.ALONE);
         Map<String, byte[]> files = new HashMap<>(Map.of(Preprocessing.FILE, stored));
         if (parsed.input() instanceof TextInput) {
             files.put(ModelHub.TOKENIZER, new PretrainedModel(pretrained.get()).tokenizer());
         }
         return super.analyze(path, files);
-}
+    }
 
     @Override
     public DataAnalysis analyze(Path path, Map<String, byte[]> preprocessing) {
@@ -67,10 +66,9 @@ final class LegacyImporter extends DataImporter {
         throw otherRun();
     }
 
-
     @Override
     ImportedData split(DataAnalysis data, Optional<Path> test, long seed, SetSizes sizes) {
-        require( !sizes.shared());
+        require(!sizes.shared());
         return splitter(data, test, seed, sizes).splitOffFirst();
     }
 

@@ -51,15 +51,14 @@ import java.util.stream.Stream;
  * @param rows shuffled
  * @param description lines about them for the model card
  */
-record BountyOffer(
-        TrainSettings settings, BountyRecipe recipe, EncodedExamples rows, List<String> description) {
+record BountyOffer(TrainSettings settings, BountyRecipe recipe, EncodedExamples rows, List<String> description) {
     /** Round 1 pays the most, so it has room for more holders than it waits for. */
     private static final int MIN_PLACES = 8;
 
     private static final Duration DEFAULT_JOINING_TIME = Duration.ofMinutes(10);
 
     static BountyOffer read(TrainWorkflow workflow, Path path, TrainSettings settings) {
- TrainingListener listener = workflow.listener();
+        TrainingListener listener = workflow.listener();
         listener.status("reading the test rows");
         TrainSettings chosen = settings.has(TrainOption.MODEL) || settings.has(TrainOption.FROM)
                 ? settings
@@ -90,8 +89,7 @@ record BountyOffer(
                         .mapToInt(rate -> (int) Math.round(rate * Recipe.MICROS))
                         .findFirst(),
                 settings.get(TrainOption.SEED));
-        return new BountyOffer(
-                settings, recipe, rows, analysis.summary().cardLines());
+        return new BountyOffer(settings, recipe, rows, analysis.summary().cardLines());
     }
 
     private static int rounds(TrainSettings settings) {
@@ -99,9 +97,7 @@ record BountyOffer(
     }
 
     private int plannedRounds() {
-        return !settings.has(TrainOption.ROUNDS)
-                ? SlicedHoldout.usefulRounds(rows.count())
-                : rounds(settings);
+        return !settings.has(TrainOption.ROUNDS) ? SlicedHoldout.usefulRounds(rows.count()) : rounds(settings);
     }
 
     private static int places(TrainSettings settings) {

@@ -43,11 +43,12 @@ record BountyPreview(
         long start = System.nanoTime();
         BountyBaseline.Score alone =
                 baseline.crossValidate(offer.rows(), offer.setSizes().get(0));
-        
-            long checkStart = System.nanoTime();
-            int rows = offer.rows().count();
-            BountyFloor floor = baseline.bound(offer.firstSet(), rows).floor(alone.removed(), rows);
-            ProjectTerms terms = offer.terms(law, workflow.trainer(), Optional.of(floor), Duration.ofNanos(System.nanoTime() - checkStart));
+
+        long checkStart = System.nanoTime();
+        int rows = offer.rows().count();
+        BountyFloor floor = baseline.bound(offer.firstSet(), rows).floor(alone.removed(), rows);
+        ProjectTerms terms = offer.terms(
+                law, workflow.trainer(), Optional.of(floor), Duration.ofNanos(System.nanoTime() - checkStart));
         workflow.listener().endStatus();
         boolean seen = offer.settings()
                 .find(TrainOption.FROM)
@@ -83,9 +84,7 @@ record BountyPreview(
         List<Integer> sizes = offer.setSizes();
         listener.line(
                 "price      %s, at most %s ATN; the rest returns",
-                BountyText.price(
-                        amount(), floor().removedMicros()),
-                amount().brief());
+                BountyText.price(amount(), floor().removedMicros()), amount().brief());
         listener.line(
                 "fees       at most %s ATN more, for the coordinators and the aggregator",
                 cost().minus(amount()).briefUp());
@@ -104,7 +103,7 @@ record BountyPreview(
             reportAlone(listener);
         }
         reportFloor(floor(), listener);
-}
+    }
 
     private void reportAlone(TrainingListener listener) {
         listener.line(

@@ -80,7 +80,7 @@ public record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
         earlier.ifPresent(
                 id -> listener.line("resuming   the bounty with the same rows and options; nothing is paid twice"));
         ProcessId project = earlier.orElseGet(() -> {
- session.await(session.client().requireCurrentRules());
+            session.await(session.client().requireCurrentRules());
             Stream.concat(Stream.of(offer), previous.stream())
                     .flatMap(read -> payments.projects(read::sharesRowsWith).stream())
                     .forEach(other -> requireSecretRows(launcher, other));
@@ -129,7 +129,7 @@ public record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
 
     /** The offer as release 0.6 read it, by which its bounties are found: even a finished one has published the test rows. Empty if it could not read these rows. */
     private Optional<BountyOffer> readAsBefore(DataImporter reading) {
-        
+
         try {
             return Optional.of(BountyOffer.read(workflow.silent(reading), settings.get(TrainOption.DATA), settings));
         } catch (DataException | TrainingException | UserError otherData) {

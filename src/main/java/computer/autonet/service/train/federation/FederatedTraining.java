@@ -85,7 +85,7 @@ public final class FederatedTraining {
 
     private TrainingOutcome.StudyFinished takePart(
             Session session, SigningKey key, Study study, FederatedLearner learner) throws InterruptedException {
-        
+
         requireQuota(session, key, learner.maxUpload(study.quorum()).map(StudyQuota::new));
         Path folder = setup.workFolder(key.identity());
         try (var member = FederationMember.open(

@@ -12,8 +12,7 @@ import java.util.Set;
 /** The options that a member of a federation may give. */
 public final class MemberOptions {
     /** A member's own choices, which no other training has. */
-    public static final List<TrainOption<?>> OWN =
-            List.of(TrainOption.MAX_EPSILON, TrainOption.COHORT);
+    public static final List<TrainOption<?>> OWN = List.of(TrainOption.MAX_EPSILON, TrainOption.COHORT);
 
     /** A list of what is allowed, so that a later flag is never silently ignored. */
     private static final Set<TrainOption<?>> ALLOWED = Set.of(

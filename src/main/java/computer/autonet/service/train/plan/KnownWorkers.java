@@ -36,7 +36,6 @@ import java.util.function.Predicate;
 public record KnownWorkers(List<Amount> solvers, List<Amount> coordinators, Optional<KnownWorkers> released) {
     public static final KnownWorkers NONE = new KnownWorkers(List.of(), List.of());
 
-
     private static final int FIRST_SAMPLE = 8;
 
     KnownWorkers(List<Amount> solvers, List<Amount> coordinators) {
@@ -131,7 +130,9 @@ public record KnownWorkers(List<Amount> solvers, List<Amount> coordinators, Opti
     Optional<String> stakeWarning(ProjectTerms terms, int trials, Law law) {
         return shortageNow(terms, trials, law)
                 .filter(busy -> shortage(terms, trials, law).isEmpty())
-                .map(busy -> "the workers' stakes are in use, so training waits until other projects release them; fund or add workers to start sooner");
+                .map(
+                        busy ->
+                                "the workers' stakes are in use, so training waits until other projects release them; fund or add workers to start sooner");
     }
 
     /** The refusal if these workers cannot staff {@code trials} projects with these terms, even after their current ones. */

@@ -90,7 +90,7 @@ public record RoundWork(
     Quorum quorum(int sharing, PhaseTimes deadlines, long voteMillis, boolean mixed, Law law) {
         Quorum plain = quorum(sharing, deadlines, law);
         long vote = Math.max(1, sharing * (2 * voteMillis + downloadMillis(solvers * updateBytes)));
-        
+
         long training = trainingMillis + downloadMillis(2 * Parameters.size(parameters)) + uploadMillis(updateBytes);
         long margin = mixed ? sharing * training : 0;
         return new Quorum(

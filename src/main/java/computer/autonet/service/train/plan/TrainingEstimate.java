@@ -233,7 +233,7 @@ public final class TrainingEstimate {
                 pay.brief(),
                 Plural.count(updates, "update"),
                 hasBudget ? "" : "; this is an example, and --budget sets the price");
-        if ( job.bestRound().filter(best -> best.patience() > 0).isPresent()) {
+        if (job.bestRound().filter(best -> best.patience() > 0).isPresent()) {
             listener.note(
                     "these figures are for all %s; training may stop sooner",
                     sameJob ? job.rounds() + " rounds" : "rounds");

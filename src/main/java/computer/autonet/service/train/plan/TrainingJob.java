@@ -42,7 +42,6 @@ public record TrainingJob(
         CHECKED
     }
 
-
     private static final int MIN_PATIENCE = 3;
 
     boolean hasCheckers() {
@@ -188,11 +187,8 @@ public record TrainingJob(
 
     PhaseTimes deadlines(DutyTimes times, int sharing, Law law) {
         PhaseTimes phases = work(times).deadlines(sharing, law);
-return proposers
+        return proposers
                 .map(terms -> RoundWork.withHiddenTasks(phases, times.hiddenTasks(terms), law))
                 .orElse(phases);
     }
-
-
-
 }

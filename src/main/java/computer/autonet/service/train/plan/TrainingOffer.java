@@ -59,7 +59,6 @@ public record TrainingOffer(
         this(budget, members, phases, reference, challenges, false);
     }
 
-
     public boolean isLocal() {
         return reference.isEmpty();
     }
@@ -151,12 +150,12 @@ public record TrainingOffer(
         Optional<DutyTimes> times = reference.map(machine -> machine.times(job));
         PhaseTimes deadlines = phases.orElseGet(() -> job.deadlines(times.orElseThrow(), sharing, law));
         OwnerData scheduled = data.withSchedule(isLocal(), job.decays()).withProposers(job.proposers());
-        long joiningMillis = times.filter(time -> members.isEmpty() )
+        long joiningMillis = times.filter(time -> members.isEmpty())
                 .map(time -> job.work(time)
                         .joiningMillis(
                                 BlobRef.totalSize(job.initial().manifest().frozen()), law))
                 .orElse(0L);
-        boolean headStart =  sharing == 1
+        boolean headStart = sharing == 1
                 && times.filter(time -> gainsFromHeadStart(job, time)).isPresent();
         OwnerData complete = job.mode() == TrainingJob.Mode.PLAIN
                 ? scheduled

@@ -127,7 +127,6 @@ public record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorke
         return refusal(false).isPresent() && refusal(true).isEmpty();
     }
 
-
     private Optional<UserError> unfitTerms() {
         return order.jobs().stream()
                 .flatMap(job -> draft(job).unfit(law).stream())

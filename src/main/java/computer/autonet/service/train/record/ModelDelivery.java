@@ -51,7 +51,8 @@ import java.util.stream.Collectors;
  *
  * @param local whether the project ran on the embedded network
  */
-public record ModelDelivery(Session session, Trainer trainer, TrainingListener listener, Path out, Path runFolder, boolean local) {
+public record ModelDelivery(
+        Session session, Trainer trainer, TrainingListener listener, Path out, Path runFolder, boolean local) {
     /** What a model's record needs besides the project's log. */
     public record Source(
             Provenance.Origin origin,
@@ -200,7 +201,8 @@ public record ModelDelivery(Session session, Trainer trainer, TrainingListener l
      * @param exported the run's project, and in a search those of the other trials
      * @param starts their initial models. A local export leaves out the frozen weights, which the user has and {@code verify} does not read
      */
-    public TrainingResult deliver(ProjectFollower.Finished run, LocalInputs inputs, List<ProcessId> exported, List<SavedModel> starts)
+    public TrainingResult deliver(
+            ProjectFollower.Finished run, LocalInputs inputs, List<ProcessId> exported, List<SavedModel> starts)
             throws IOException {
         SavedModel initial = inputs.initial();
         var model = new SavedModel(
@@ -213,13 +215,21 @@ public record ModelDelivery(Session session, Trainer trainer, TrainingListener l
                 .map(own -> saveOwn(run.with(run.bounty().orElseThrow().withOwnModel(own.reason())), own, export))
                 .orElseGet(() -> saveResult(run, inputs, model, export));
         listener.status("the model is saved; exporting the project's logs");
-        new ProjectExport(GatewayLogSource.forExport(session), export, local ? frozenBlobs(starts) : Set.of(), this::warnOfMissingCheckpoints).write(exported);
+        new ProjectExport(
+                        GatewayLogSource.forExport(session),
+                        export,
+                        local ? frozenBlobs(starts) : Set.of(),
+                        this::warnOfMissingCheckpoints)
+                .write(exported);
         listener.endStatus();
         return result;
     }
 
     public static Set<BlobId> frozenBlobs(List<SavedModel> models) {
-        return models.stream().flatMap(model -> model.manifest().frozen().values().stream()).map(BlobRef::id).collect(Collectors.toSet());
+        return models.stream()
+                .flatMap(model -> model.manifest().frozen().values().stream())
+                .map(BlobRef::id)
+                .collect(Collectors.toSet());
     }
 
     private TrainingResult saveResult(ProjectFollower.Finished run, LocalInputs inputs, SavedModel model, Path export) {
@@ -238,7 +248,8 @@ public record ModelDelivery(Session session, Trainer trainer, TrainingListener l
                 out,
                 export,
                 verifyFlags,
-                local, inputs.refit().isPresent());
+                local,
+                inputs.refit().isPresent());
         save(result, inputs, StatisticsFiles.of(trainer, model, saved, inputs, result.refitted()));
         return result;
     }

@@ -50,10 +50,10 @@ record ProjectExport(LogSource source, Path folder, Set<BlobId> omitted, Consume
     }
 
     private boolean copy(BlobId id, Path file) {
- if (omitted.contains(id)) {
- return false;
- }
- try {
+        if (omitted.contains(id)) {
+            return false;
+        }
+        try {
             Path saved = earlier().resolve(id.toString());
             Optional<byte[]> kept =
                     Files.isRegularFile(saved) ? Optional.of(Files.readAllBytes(saved)) : Optional.empty();

@@ -53,9 +53,19 @@ public record RecordedData(
 
     /** The options that decide a job, besides the {@link RecordedOptions}, which leave out a local model. */
     private static final List<TrainOption<?>> SCHEDULE = List.of(
-            TrainOption.MODEL, TrainOption.SEED, TrainOption.STEPS, TrainOption.BATCH, TrainOption.SOLVERS, TrainOption.COORDINATORS,
-            TrainOption.ROUNDS, TrainOption.LEARNING_RATE, TrainOption.SAMPLES, TrainOption.SEARCH, TrainOption.NO_FORCED_ERRORS,
-            TrainOption.AGGREGATION, TrainOption.PROPOSERS);
+            TrainOption.MODEL,
+            TrainOption.SEED,
+            TrainOption.STEPS,
+            TrainOption.BATCH,
+            TrainOption.SOLVERS,
+            TrainOption.COORDINATORS,
+            TrainOption.ROUNDS,
+            TrainOption.LEARNING_RATE,
+            TrainOption.SAMPLES,
+            TrainOption.SEARCH,
+            TrainOption.NO_FORCED_ERRORS,
+            TrainOption.AGGREGATION,
+            TrainOption.PROPOSERS);
 
     /** An in-toto resource descriptor whose name is an {@link InputRole}. Only a base model on the Hub has a URI. */
     record Input(
@@ -155,11 +165,15 @@ public record RecordedData(
      */
     public Hash commandFingerprint(TrainSettings given) {
         var command = new StringBuilder("autonet/train-command/1 " + RecordedOptions.write(given));
-        SCHEDULE.stream().filter(given::has)
-                .forEach(option -> command.append(' ').append(option.flag()).append('=').append(given.get(option)));
+        SCHEDULE.stream()
+                .filter(given::has)
+                .forEach(option ->
+                        command.append(' ').append(option.flag()).append('=').append(given.get(option)));
         for (InputRole role : localInputs()) {
             if (role != InputRole.BASE && role != InputRole.PROBE && (role != InputRole.TEST || hasRewards())) {
-                command.append(' ').append(role.label()).append(new TreeMap<>(input(role).orElseThrow().digest()));
+                command.append(' ')
+                        .append(role.label())
+                        .append(new TreeMap<>(input(role).orElseThrow().digest()));
             }
         }
         return Hash.digest(command.toString());

@@ -61,9 +61,9 @@ final class Retraining {
         ReaderRevision reader = record.data().reader();
         requireReleased(reader);
         ReadOptions reading = switch (reader) {
- case FIRST, SECOND -> settings.reading();
- default -> settings.reading().atMost(reader);
- };
+            case FIRST, SECOND -> settings.reading();
+            default -> settings.reading().atMost(reader);
+        };
         try (var importer = new DataImporter(reading, settings.splitting(), listener::relay)) {
             return run(
                     new TrainWorkflow(

@@ -31,7 +31,12 @@ record AccountCache(Path folder) {
      * @param paid ATN by project hash
      * @param commands fingerprints by the keys of the projects' names
      */
-    record Summary(long entries, String head, Map<String, String> projects, Map<String, String> paid, Map<String, String> commands) {}
+    record Summary(
+            long entries,
+            String head,
+            Map<String, String> projects,
+            Map<String, String> paid,
+            Map<String, String> commands) {}
 
     static AccountCache ofUser() {
         return new AccountCache(UserCache.folder().resolve("accounts"));

@@ -79,8 +79,6 @@ final class CircleTraining {
                 .toList();
     }
 
-
-
     private static String suffix(TrainingOrder order, TrainingOffer offer) {
         return " (" + offer.tag(order.fingerprint()) + ")";
     }
@@ -91,7 +89,8 @@ final class CircleTraining {
         if (earlier.isPresent()) {
             listener.info("resuming   your proposal with the same data and options; nothing is paid twice");
         }
-        TrainingProposal proposal = earlier.orElseGet(() -> propose(prepared.order(), offer, suffix, offer.commandTag(prepared.command(settings))));
+        TrainingProposal proposal = earlier.orElseGet(
+                () -> propose(prepared.order(), offer, suffix, offer.commandTag(prepared.command(settings))));
         prepared.inputs()
                 .source()
                 .ifPresent(source ->
@@ -146,15 +145,19 @@ final class CircleTraining {
     /** The projects that the proposer's orders have created. */
     private Stream<ProcessId> orderedProjects() {
         return state.proposals().values().stream()
-                .filter(tabled -> tabled.author().equals(proposer) && tabled.title().startsWith(TITLE))
-                .flatMap(tabled -> new TrainingProposal(session, tabled.proposal()).outcome().flatMap(ProposalState.Closed::created).stream())
+                .filter(tabled ->
+                        tabled.author().equals(proposer) && tabled.title().startsWith(TITLE))
+                .flatMap(tabled -> new TrainingProposal(session, tabled.proposal())
+                        .outcome().flatMap(ProposalState.Closed::created).stream())
                 .filter(created -> created.kind() == Kind.PROJECT);
     }
 
     private TrainingProposal propose(TrainingOrder order, TrainingOffer offer, String suffix, String fingerprint) {
         listener.status("checking the terms");
         orderedProjects()
-                .filter(project -> ProjectName.parse(launcher.awaitCreation(project).terms().name()).mayBelongTo(fingerprint))
+                .filter(project -> ProjectName.parse(
+                                launcher.awaitCreation(project).terms().name())
+                        .mayBelongTo(fingerprint))
                 .forEach(launcher::requireFinished);
         boolean waits = settings.has(TrainOption.WAIT_FOR_WORKERS);
         TrainingQuote quote = launcher.quote(order, offer, waits);
@@ -177,10 +180,13 @@ final class CircleTraining {
         BlobCipher cipher = launcher.modelCipher(data.access(owner));
         launcher.uploadModels(order.models(), cipher, ModelCache.ofUser());
         ProjectTerms terms = quote.terms(
-                new ProjectName(settings.title(), order.names(offer).get(0), Optional.of(fingerprint)).stored(), order.first(), data, cipher);
+                new ProjectName(settings.title(), order.names(offer).get(0), Optional.of(fingerprint)).stored(),
+                order.first(),
+                data,
+                cipher);
         var measure = new Alternative("", List.of(ProjectMeasures.order(circle, terms, quote.cost())));
-        var command = new DaoCommand.Propose(
-                TITLE + ProjectName.displayOrKind(terms) + suffix, "", "", List.of(measure));
+        var command =
+                new DaoCommand.Propose(TITLE + ProjectName.displayOrKind(terms) + suffix, "", "", List.of(measure));
         listener.status("creating the proposal");
         return new TrainingProposal(
                 session,

@@ -66,7 +66,6 @@ public final class EmbeddedNetwork implements AutoCloseable {
     /** Parameters times rounds, where each tree is sent only once. Smaller jobs do not repay loading the native cipher. */
     private static final int NATIVE_SEALING_SIZE = 100_000;
 
-
     private record LocalWorker(Role role, SigningKey key) {}
 
     private record Staff(int solvers, int coordinators, Optional<TaskProposers> proposers) {}
@@ -96,8 +95,13 @@ public final class EmbeddedNetwork implements AutoCloseable {
         this(
                 RunFolder.claim(folder, order.fingerprint(), Optional.empty()),
                 Optional.of(order),
-                new Staff(order.first().solvers(), order.first().coordinators(), order.first().proposers()),
-                trainers, events, hosts);
+                new Staff(
+                        order.first().solvers(),
+                        order.first().coordinators(),
+                        order.first().proposers()),
+                trainers,
+                events,
+                hosts);
     }
 
     /** Opens a run whose journal has a project with these terms. */
@@ -105,12 +109,19 @@ public final class EmbeddedNetwork implements AutoCloseable {
         this(
                 run,
                 Optional.empty(),
-                new Staff(terms.solvers(), terms.coordinators(), terms.ownerData().flatMap(OwnerData::taskProposers)),
-                trainers, events, EmbeddedHost::open);
+                new Staff(
+                        terms.solvers(), terms.coordinators(), terms.ownerData().flatMap(OwnerData::taskProposers)),
+                trainers,
+                events,
+                EmbeddedHost::open);
     }
 
     private EmbeddedNetwork(
-            RunFolder run, Optional<TrainingOrder> order, Staff staff, Function<Role, Trainer> trainers, WorkListener events,
+            RunFolder run,
+            Optional<TrainingOrder> order,
+            Staff staff,
+            Function<Role, Trainer> trainers,
+            WorkListener events,
             BiFunction<Path, Genesis, EmbeddedHost> hosts) {
         this.order = order;
         add(Role.SOLVER, staff.solvers());
@@ -140,7 +151,8 @@ public final class EmbeddedNetwork implements AutoCloseable {
     private static boolean repaysNativeCipher(TrainingOrder order) {
         long rounds = order.schedule().totalRounds();
         return order.jobs().stream()
-                .anyMatch(job -> job.initial().manifest().parameterCount() * (job.growsTrees() ? 1 : rounds) >= NATIVE_SEALING_SIZE);
+                .anyMatch(job -> job.initial().manifest().parameterCount() * (job.growsTrees() ? 1 : rounds)
+                        >= NATIVE_SEALING_SIZE);
     }
 
     private void add(Role role, int count) {
@@ -153,10 +165,6 @@ public final class EmbeddedNetwork implements AutoCloseable {
         return Ed25519Key.ofSeed(Hash.digest("autonet/train/" + name).toArray());
     }
 
-
-
-
-
     /** The protocol parameters of a new network. */
     public static Law defaultLaw() {
         return Law.FIRST.with(Parameter.RULES_VERSION, RulesFeature.LATEST_VERSION);
@@ -166,8 +174,9 @@ public final class EmbeddedNetwork implements AutoCloseable {
         SortedMap<Identity, Amount> allocations = new TreeMap<>();
         allocations.put(OWNER.identity(), FUNDS);
         workers.forEach(worker -> allocations.put(worker.key().identity(), FUNDS));
-        Law law =
-                Law.FIRST.with(Parameter.RULES_VERSION, run.rulesVersion()).with(Parameter.BEACON_TIME, PATIENCE.toMillis());
+        Law law = Law.FIRST
+                .with(Parameter.RULES_VERSION, run.rulesVersion())
+                .with(Parameter.BEACON_TIME, PATIENCE.toMillis());
         return new Genesis(
                 "train-" + run.job(),
                 law,
@@ -198,7 +207,9 @@ public final class EmbeddedNetwork implements AutoCloseable {
 
     /** Starts all participants of the journal's project with these terms. */
     ProcessId resume(ProjectTerms terms) {
-        ProcessId project = new OwnerPayments(session, OWNER.identity()).project(ProjectName.parse(terms.name()).key()).orElseThrow();
+        ProcessId project = new OwnerPayments(session, OWNER.identity())
+                .project(ProjectName.parse(terms.name()).key())
+                .orElseThrow();
         launcher(TrainingListener.NONE).awaitCreation(project);
         staff(project);
         return project;

@@ -60,7 +60,10 @@ public record FeatureTraining(
     public TrainingOutcome.Trained run(Path source) throws IOException, InterruptedException {
         var planner = JobPlanner.local(options.local());
         TrainWorkflow.Prepared prepared = workflow.prepare(source, planner, JobPlanner.Scaling.ON);
-        RunFolder.requireNoneUnfinished(RunFolder.entries(options.folder()), prepared.order().fingerprint(), prepared.command(planner.settings()));
+        RunFolder.requireNoneUnfinished(
+                RunFolder.entries(options.folder()),
+                prepared.order().fingerprint(),
+                prepared.command(planner.settings()));
         workflow.requireReplaceable(prepared.inputs());
         SavedModel initial = prepared.order().first().initial();
         BaseFunctions.Encoder encoder = BaseFunctions.frozenEncoder(initial)
@@ -97,14 +100,14 @@ public record FeatureTraining(
         }
     }
 
-
     /** LEARN-18: an earlier release may have read the same files as other rows. */
     private void requireNoOtherPurchase(Session session, SoldWork work, RowSpool rows) {
         var earlier = new EarlierPurchases(order);
         if (earlier.exist() && !earlier.include(session, work, rows)) {
             throw new UserError(
                     "RUN_UNFINISHED",
-                    "an earlier release left a purchase of other features unfinished in " + options.folder() + ", so nothing was paid",
+                    "an earlier release left a purchase of other features unfinished in " + options.folder()
+                            + ", so nothing was paid",
                     "continue it with its command and that release's defaults, such as --max-tokens 128; or delete its job-* folder");
         }
     }
@@ -141,12 +144,12 @@ public record FeatureTraining(
         workflow.listener().status("buying the features");
         try (Session session = options.settings().get(TrainOption.GATEWAY).get()) {
             SoldWork work = work(encoder, rows);
- requireNoOtherPurchase(session, work, rows);
- PurchaseSummary purchase = new BatchPurchase(session, order, workflow.listener()::relay)
+            requireNoOtherPurchase(session, work, rows);
+            PurchaseSummary purchase = new BatchPurchase(session, order, workflow.listener()::relay)
                     .buyRows(work, rows, bought -> FeatureFile.write(file, bought));
             workflow.listener().line("purchase   %s ATN; %s", purchase.cost(), purchase.assurance());
             return Optional.of(purchase);
-}
+        }
     }
 
     /** Returns a hash of the rows that does not depend on their split or order. */

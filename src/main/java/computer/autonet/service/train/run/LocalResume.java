@@ -49,7 +49,8 @@ public final class LocalResume {
             return workflow.embedded(data, planner);
         }
         workflow.listener().status("reading the data as the run did");
-        JobPlanner.Scaling scaling = run.reader() == ReaderRevision.FIRST ? JobPlanner.Scaling.OFF : JobPlanner.Scaling.ON;
+        JobPlanner.Scaling scaling =
+                run.reader() == ReaderRevision.FIRST ? JobPlanner.Scaling.OFF : JobPlanner.Scaling.ON;
         TrainWorkflow.Prepared prepared = readers()
                 .map(reader -> workflow.silent(reader).prepare(data, planner, scaling))
                 .filter(candidate -> run.holds(candidate.order().fingerprint()))
@@ -88,7 +89,7 @@ public final class LocalResume {
                         "the run in " + run.path() + " cannot continue from its journal alone",
                         "add --resume " + Program.word(run.path().toString()) + " to the command that began it"));
         workflow.listener().line("resuming   the run in %s from its journal", run.path());
- var progress = new TrainingProgress(workflow.listener(), System::currentTimeMillis);
+        var progress = new TrainingProgress(workflow.listener(), System::currentTimeMillis);
         ModelDelivery.LocalInputs inputs;
         TrainingOutcome.Trained trained;
         try (var network = new EmbeddedNetwork(run, terms, role -> workflow.trainer(), progress)) {
@@ -102,6 +103,8 @@ public final class LocalResume {
 
     /** See {@link RunFolder#trim}. */
     private boolean lacksFrozenWeights(ProjectTerms terms) {
-        return run.isFinished() && ModelDefinition.of(terms.recipe()) instanceof ModelManifest manifest && !manifest.frozen().isEmpty();
+        return run.isFinished()
+                && ModelDefinition.of(terms.recipe()) instanceof ModelManifest manifest
+                && !manifest.frozen().isEmpty();
     }
 }

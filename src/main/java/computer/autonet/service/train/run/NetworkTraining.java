@@ -73,7 +73,10 @@ public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings s
         SigningKey owner = launcher.owner();
         TrainWorkflow.Prepared plain = prepare();
         List<ProcessId> projects = launcher.launch(
-                plain.order(), offer, settings.title(), Optional.of(offer.commandTag(plain.command(settings))),
+                plain.order(),
+                offer,
+                settings.title(),
+                Optional.of(offer.commandTag(plain.command(settings))),
                 settings.has(TrainOption.WAIT_FOR_WORKERS));
         plain.inputs()
                 .source()
@@ -132,11 +135,10 @@ public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings s
                 workflow.importer().options().revision());
         boolean mayHaveLargerShards =
                 remote.growsTrees() && remote.data().shards().size() > 1 && decided.solvers() == 1;
-        boolean differs = decided.hasLocalDefaults()
-                || mayHaveLargerShards
-                || decided.solvers() != remote.solvers()
-                ;
-        return differs ? workflow.silent(workflow.importer()).prepare(data, planner, JobPlanner.Scaling.ON)
+        boolean differs = decided.hasLocalDefaults() || mayHaveLargerShards || decided.solvers() != remote.solvers();
+        return differs
+                ? workflow.silent(workflow.importer())
+                        .prepare(data, planner, JobPlanner.Scaling.ON)
                         .order()
                 : onNetwork;
     }
@@ -152,7 +154,8 @@ public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings s
     public TrainingOutcome.Estimate estimate(Optional<Session> session) {
         Law law = session.map(open -> open.await(open.client().law())).orElseGet(EmbeddedNetwork::defaultLaw);
         session.ifPresent(open -> open.await(open.client().requireCurrentRules()));
-        TrainingOrder order = workflow.prepare(data, planner(), JobPlanner.Scaling.ON).order();
+        TrainingOrder order =
+                workflow.prepare(data, planner(), JobPlanner.Scaling.ON).order();
         workflow.listener().status("timing this machine");
         MachineSpeed speed = MachineSpeed.measure(order.first(), workflow.trainer());
         Amount budget = settings.has(TrainOption.BUDGET)

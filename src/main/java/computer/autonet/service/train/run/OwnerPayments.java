@@ -33,7 +33,6 @@ public final class OwnerPayments {
     private long entries;
     private String head = "";
 
-
     public OwnerPayments(Session session, Identity owner) {
         this(
                 GatewayLogSource.forCommands(session, session.account(owner.address())),
@@ -66,15 +65,14 @@ public final class OwnerPayments {
     private void restore(AccountCache.Summary summary) {
         entries = summary.entries();
         head = summary.head();
-        
+
         summary.projects().forEach((key, project) -> projects.put(key, ProcessId.parse(project)));
         summary.paid().forEach((project, tokens) -> paid.put(Hash.ofHex(project), Amount.parseTokens(tokens)));
         commands.putAll(summary.commands());
-}
+    }
 
     private AccountCache.Summary summary() {
-        var summary = new AccountCache.Summary(
-                entries, head, new HashMap<>(), new HashMap<>(), commands);
+        var summary = new AccountCache.Summary(entries, head, new HashMap<>(), new HashMap<>(), commands);
         projects.forEach((key, project) -> summary.projects().put(key, project.toString()));
         paid.forEach((project, amount) -> summary.paid().put(project.toHex(), amount.toString()));
         return summary;
@@ -95,10 +93,10 @@ public final class OwnerPayments {
         } else if (signed.command() instanceof AccountCommand.Create create
                 && create.founding() instanceof ProjectCommand.Found found) {
             ProjectName name = ProjectName.parse(found.terms().name());
-for (Event event : entry.draft().events()) {
+            for (Event event : entry.draft().events()) {
                 if (event instanceof AccountEvent.Created created) {
                     projects.put(name.key(), created.process());
- name.command().ifPresent(command -> commands.put(name.key(), command));
+                    name.command().ifPresent(command -> commands.put(name.key(), command));
                     paid.put(created.process().hash(), create.amount());
                 }
             }
@@ -107,7 +105,8 @@ for (Event event : entry.draft().events()) {
 
     /** The projects that {@code train} created with this command's fingerprint, or with none. */
     List<ProcessId> possiblyOf(String command) {
-        return projects(key -> new ProjectName(Optional.empty(), key, Optional.ofNullable(commands.get(key))).mayBelongTo(command));
+        return projects(key ->
+                new ProjectName(Optional.empty(), key, Optional.ofNullable(commands.get(key))).mayBelongTo(command));
     }
 
     /** The latest project whose name has that key. */

@@ -153,8 +153,12 @@ public final class ProjectFollower {
                     run.result().round());
         } else if (run.stoppedEarly()) {
             int skipped = terms.rounds() - history.state().countedRounds();
-            String refund = "; the unspent budget is returned, with " + terms.reward().share(skipped, 1).twoDecimals() + " ATN for " + Plural.count(skipped, "unused round");
-            listener.line("stopped    the loss has not improved since round %d%s", run.result().round(), showsPay ? refund : "");
+            String refund = "; the unspent budget is returned, with "
+                    + terms.reward().share(skipped, 1).twoDecimals() + " ATN for "
+                    + Plural.count(skipped, "unused round");
+            listener.line(
+                    "stopped    the loss has not improved since round %d%s",
+                    run.result().round(), showsPay ? refund : "");
         } else if (history.state().hasRoundsLeft()) {
             listener.line(
                     "closed     after %d of %d rounds; the unspent budget is returned",

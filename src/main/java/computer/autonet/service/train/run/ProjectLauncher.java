@@ -53,8 +53,6 @@ public record ProjectLauncher(Session session, SigningKey owner, TrainingListene
     private static final long POLL_MILLIS = 500;
     private static final long RECOUNT_MILLIS = 3_000;
 
-
-
     /** Returns the project of each job. Projects that exist keep their titles. */
     public List<ProcessId> launch(
             TrainingOrder order, TrainingOffer offer, Optional<String> title, boolean waitsForWorkers) {
@@ -63,11 +61,14 @@ public record ProjectLauncher(Session session, SigningKey owner, TrainingListene
 
     /** @param command the fingerprint that new projects get; empty on the embedded network, whose folder has it */
     List<ProcessId> launch(
-            TrainingOrder order, TrainingOffer offer, Optional<String> title, Optional<String> command, boolean waitsForWorkers) {
+            TrainingOrder order,
+            TrainingOffer offer,
+            Optional<String> title,
+            Optional<String> command,
+            boolean waitsForWorkers) {
         List<String> names = order.names(offer);
         var payments = new OwnerPayments(session, owner.identity());
-        List<ProcessId> projects =
-                new ArrayList<>(find(order, names, payments));
+        List<ProcessId> projects = new ArrayList<>(find(order, names, payments));
         if (projects.isEmpty()) {
             command.map(payments::possiblyOf).orElse(List.of()).forEach(this::requireFinished);
         }
@@ -80,7 +81,8 @@ public record ProjectLauncher(Session session, SigningKey owner, TrainingListene
         }
         if (!projects.isEmpty()) {
             listener.line(
-                    "resuming   the %s with the same data and options%s", order.isSearch() ? "search" : "project", offer.isLocal() ? "" : "; nothing is paid twice");
+                    "resuming   the %s with the same data and options%s",
+                    order.isSearch() ? "search" : "project", offer.isLocal() ? "" : "; nothing is paid twice");
         }
         List<Receipt> receipts = new ArrayList<>();
         if (projects.size() < names.size()) {
@@ -179,8 +181,10 @@ public record ProjectLauncher(Session session, SigningKey owner, TrainingListene
         if (holds(project, state -> state.terms().bounty().isEmpty() && !(state.stage() instanceof Stage.Complete))) {
             throw new UserError(
                     "RUN_UNFINISHED",
-                    project + " is unfinished, and an earlier release may have ordered it for this command, so nothing was paid",
-                    "get its model with train --resume " + project.brief() + ", or cancel it with project close " + project.brief());
+                    project
+                            + " is unfinished, and an earlier release may have ordered it for this command, so nothing was paid",
+                    "get its model with train --resume " + project.brief() + ", or cancel it with project close "
+                            + project.brief());
         }
     }
 

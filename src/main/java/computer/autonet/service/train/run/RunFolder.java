@@ -46,7 +46,9 @@ record RunFolder(Path path, String job, int rulesVersion, Optional<String> comma
                 .map(marker -> new RunFolder(
                         path,
                         marker.group("job"),
-                        Optional.ofNullable(marker.group("rules")).map(Integer::parseInt).orElse(FIRST_RULES_VERSION),
+                        Optional.ofNullable(marker.group("rules"))
+                                .map(Integer::parseInt)
+                                .orElse(FIRST_RULES_VERSION),
                         Optional.ofNullable(marker.group("command"))))
                 .filter(run -> run.rulesVersion <= RulesFeature.LATEST_VERSION)
                 .findFirst();
@@ -76,7 +78,8 @@ record RunFolder(Path path, String job, int rulesVersion, Optional<String> comma
 
     /** LEARN-18: refuses to begin a job while one of these folders has an unfinished run that may be the same command's. */
     static void requireNoneUnfinished(List<Path> folders, Hash job, Hash command) {
-        List<RunFolder> runs = folders.stream().flatMap(folder -> find(folder).stream()).toList();
+        List<RunFolder> runs =
+                folders.stream().flatMap(folder -> find(folder).stream()).toList();
         if (runs.stream().anyMatch(run -> run.holds(job))) {
             return;
         }
@@ -84,7 +87,8 @@ record RunFolder(Path path, String job, int rulesVersion, Optional<String> comma
             if (run.command.map(command.brief()::equals).orElse(true) && !run.isFinished()) {
                 throw new UserError(
                         "RUN_UNFINISHED",
-                        "the training in " + run.path + " is unfinished, and an earlier release may have begun it for this command",
+                        "the training in " + run.path
+                                + " is unfinished, and an earlier release may have begun it for this command",
                         "continue it with train --resume " + Program.word(run.path.toString())
                                 + ", or add that flag to its command; or delete its folder");
             }
@@ -97,7 +101,8 @@ record RunFolder(Path path, String job, int rulesVersion, Optional<String> comma
 
     /** Whether it has delivered its model. */
     boolean isFinished() {
-        return entries(path).stream().anyMatch(file -> String.valueOf(file.getFileName()).startsWith("export-"));
+        return entries(path).stream()
+                .anyMatch(file -> String.valueOf(file.getFileName()).startsWith("export-"));
     }
 
     /** Each release began its local runs with the next rules version. */
@@ -117,9 +122,11 @@ record RunFolder(Path path, String job, int rulesVersion, Optional<String> comma
      * the rest, the same command delivers the model again.
      */
     void trim(List<SavedModel> models, TrainingListener listener) {
-        Set<String> frozen = ModelDelivery.frozenBlobs(models).stream().map(BlobId::toString).collect(Collectors.toSet());
+        Set<String> frozen =
+                ModelDelivery.frozenBlobs(models).stream().map(BlobId::toString).collect(Collectors.toSet());
         try {
-            for (Path blob : blobs().filter(file -> frozen.contains(String.valueOf(file.getFileName()))).toList()) {
+            for (Path blob : blobs().filter(file -> frozen.contains(String.valueOf(file.getFileName())))
+                    .toList()) {
                 Files.deleteIfExists(blob);
             }
             if (Files.exists(work())) {

@@ -75,7 +75,9 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
 
         /** Runs with different output folders get different journals, so they can run side by side. */
         public Path runFolder(Hash job) {
-            return dataDir.orElse(DEFAULT_FOLDER.resolve("train-" + Hash.digest(job + " " + PathNames.portable(out.normalize())).brief()));
+            return dataDir.orElse(DEFAULT_FOLDER.resolve("train-"
+                    + Hash.digest(job + " " + PathNames.portable(out.normalize()))
+                            .brief()));
         }
 
         /** The folders that may hold runs. */
@@ -106,7 +108,8 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
         JobPlanner planner = read.planner();
         ImportedData data = read.inputs().data();
         TrainingJob planned = planner.job(read.inputs().initial(), data, scaling);
-        TrainingJob job = importer.options().revision().has(ReaderFeature.TUNED_SCHEDULE) ? planner.adapted(planned) : planned;
+        TrainingJob job =
+                importer.options().revision().has(ReaderFeature.TUNED_SCHEDULE) ? planner.adapted(planned) : planned;
         SavedModel initial = job.initial();
         trainer.requireDeviceRoom(initial.manifest());
         Interruptibly.join(trainer.withBlobs(initial.frozenSource()).warmUp(initial.manifest()));
@@ -156,11 +159,6 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
                 Optional.of(read));
     }
 
-
-
-
-
-
     private static String size(ModelManifest manifest) {
         return BoostedFamily.shapeOf(manifest)
                 .map(shape -> String.format(
@@ -170,7 +168,6 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
                         shape.leaves()))
                 .orElseGet(() -> String.format(Locale.ROOT, "%,d trainable parameters", manifest.parameterCount()));
     }
-
 
     /** Empty unless the model is a self-supervised encoder and this machine has images to measure it on. */
     private Optional<EncoderMonitor> monitor(SavedModel initial, long seed, Optional<EncodedExamples> heldOut) {
@@ -191,7 +188,8 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
 
     public TrainingOutcome.Trained embedded(Path path, JobPlanner planner) throws IOException, InterruptedException {
         Prepared prepared = prepare(path, planner, JobPlanner.Scaling.ON);
-        RunFolder.requireNoneUnfinished(locations.runFolders(), prepared.order().fingerprint(), prepared.command(planner.settings()));
+        RunFolder.requireNoneUnfinished(
+                locations.runFolders(), prepared.order().fingerprint(), prepared.command(planner.settings()));
         return embedded(prepared, planner);
     }
 
@@ -212,13 +210,15 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
     TrainingOutcome.Trained embedded(Prepared prepared, JobPlanner planner) throws IOException, InterruptedException {
         requireReplaceable(prepared.inputs());
         Hash job = prepared.order().fingerprint();
-        RunFolder run = RunFolder.claim(locations.runFolder(job), job, Optional.of(prepared.command(planner.settings())));
+        RunFolder run =
+                RunFolder.claim(locations.runFolder(job), job, Optional.of(prepared.command(planner.settings())));
         TrainingOutcome.Trained trained = runEmbedded(prepared, planner, run.path());
         run.trim(prepared.order().models(), listener);
         return trained;
     }
 
-    private TrainingOutcome.Trained runEmbedded(Prepared prepared, JobPlanner planner, Path folder) throws IOException, InterruptedException {
+    private TrainingOutcome.Trained runEmbedded(Prepared prepared, JobPlanner planner, Path folder)
+            throws IOException, InterruptedException {
         listener.info("local      free of charge; after an interruption, the same command continues from " + folder);
         listener.status("starting the embedded network");
         var progress = new TrainingProgress(listener, System::currentTimeMillis);
@@ -229,7 +229,8 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
                 return search(network.launcher(listener), prepared, projects, progress, folder);
             }
             ProcessId project = projects.get(0);
-            prepared.inputs().source()
+            prepared.inputs()
+                    .source()
                     .filter(source -> source.bought().isEmpty())
                     .ifPresent(source -> LaunchNote.in(folder, project).save(source.data(), listener));
             return followEmbedded(network.session(), project, prepared.inputs(), progress, folder);
@@ -237,10 +238,18 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
     }
 
     TrainingOutcome.Trained followEmbedded(
-            Session session, ProcessId project, ModelDelivery.LocalInputs inputs, TrainingProgress progress, Path folder)
+            Session session,
+            ProcessId project,
+            ModelDelivery.LocalInputs inputs,
+            TrainingProgress progress,
+            Path folder)
             throws IOException, InterruptedException {
         var follower = new ProjectFollower(
-                session, project, listener, progress, "train again with other options, such as a smaller --learning-rate");
+                session,
+                project,
+                listener,
+                progress,
+                "train again with other options, such as a smaller --learning-rate");
         ProjectFollower.Finished run = watch(session, announce(session, project, true), follower.withoutPay(), inputs);
         return deliver(new ModelDelivery(session, trainer, listener, locations.out(), folder, true), run, inputs);
     }
@@ -258,15 +267,16 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
                 projects.size(), prepared.order().schedule().totalRounds());
         SearchResult search = new ModelSearch(launcher, prepared.order(), projects, progress).run();
         boolean local = prepared.inputs().isEmbedded();
- search.report(listener, local);
+        search.report(listener, local);
         SearchTrial winner = search.winner();
         winner.history().confirm(launcher.session());
-        var unused =
-                announce(launcher.session(), winner.project(), local);
+        var unused = announce(launcher.session(), winner.project(), local);
         TrainingResult result = new ModelDelivery(launcher.session(), trainer, listener, locations.out(), folder, local)
                 .deliver(
                         winner.history().finished(winner.rounds(), Optional.empty()),
-                        prepared.inputs().startingFrom(winner.job().initial()), projects, prepared.order().models());
+                        prepared.inputs().startingFrom(winner.job().initial()),
+                        projects,
+                        prepared.order().models());
         result.report(listener);
         return new TrainingOutcome.Trained(result, Optional.of(search));
     }
@@ -312,7 +322,8 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
         var delivery = validation.isEmpty()
                 ? TrainingRecord.Delivery.RESUMED_WITHOUT_VALIDATION
                 : TrainingRecord.Delivery.RESUMED;
-        return LaunchNote.of(locations, project).load()
+        return LaunchNote.of(locations, project)
+                .load()
                 .map(data -> inputs.with(new ModelDelivery.Source(origin, data.resumedBy(this), delivery)))
                 .orElse(inputs);
     }
@@ -320,7 +331,8 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
     /** DATA-43. */
     void warnOfStoredValues(SavedModel initial) {
         if (InheritedValues.mayStoreRareValues(initial.preprocessing())) {
-            listener.warning("an earlier release read this table, so the model may hold identifiers and rare values; do not share its folder");
+            listener.warning(
+                    "an earlier release read this table, so the model may hold identifiers and rare values; do not share its folder");
         }
     }
 
@@ -369,7 +381,11 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
             throws IOException, InterruptedException {
         var follower = new ProjectFollower(session, project, listener, progress, afterPause);
         ProjectFollower.Finished run = watch(session, announce(session, project, false), follower, inputs);
-        return deliver(new ModelDelivery(session, trainer, listener, locations.out(), locations.runFolder(project.hash()), false), run, inputs);
+        return deliver(
+                new ModelDelivery(
+                        session, trainer, listener, locations.out(), locations.runFolder(project.hash()), false),
+                run,
+                inputs);
     }
 
     /** Below each round, it reports what this machine measures of the round's model. */
@@ -389,8 +405,8 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
     /** The project's id, its checks and its pay matter only on a network; the model card has the rest. */
     private ProjectTerms announce(Session session, ProcessId project, boolean local) {
         if (!local) {
- listener.line("project    %s", project);
- }
+            listener.line("project    %s", project);
+        }
         ProjectTerms terms = terms(session, project);
         if (ProjectName.parse(terms.name()).title().isPresent()) {
             listener.line("name       %s", ProjectName.display(terms.name()));
@@ -414,7 +430,8 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
                         "check the id and the gateway, then repeat the command"));
     }
 
-    private TrainingOutcome.Trained deliver(ModelDelivery delivery, ProjectFollower.Finished run, ModelDelivery.LocalInputs inputs) throws IOException {
+    private TrainingOutcome.Trained deliver(
+            ModelDelivery delivery, ProjectFollower.Finished run, ModelDelivery.LocalInputs inputs) throws IOException {
         TrainingResult result = delivery.deliver(run, inputs, List.of(run.project()), List.of(inputs.initial()));
         result.report(listener);
         return new TrainingOutcome.Trained(result, Optional.empty());

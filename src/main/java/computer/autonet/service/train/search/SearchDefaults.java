@@ -15,6 +15,4 @@ public final class SearchDefaults {
     private static boolean applies(TrainSettings settings) {
         return settings.isSearch() && !settings.has(TrainOption.SOLVERS) && !settings.has(TrainOption.AGGREGATION);
     }
-
-
 }

@@ -63,7 +63,8 @@ public record SearchResult(List<SearchTrial> trials, Optional<SearchTrial> best)
                     "these rates belong to the outer optimiser; do not pass them to --learning-rate, which turns it off");
         }
         best.ifPresent(trial -> listener.line(
-                "best       trial %d, by validation loss%s", trial.number(), local ? "" : "; all trials together paid " + paid().twoDecimals() + " ATN"));
+                "best       trial %d, by validation loss%s",
+                trial.number(), local ? "" : "; all trials together paid " + paid().twoDecimals() + " ATN"));
     }
 
     public Amount paid() {

@@ -47,7 +47,7 @@ public final class ColumnFixture {
 
     private static ReadOptions options(String... flags) {
         return ParsedFlags.of(flags).reading();
-}
+    }
 
     public static String table(String header, int count, IntFunction<String> row) {
         return IntStream.range(0, count).mapToObj(row).collect(Collectors.joining("\n", header + "\n", "\n"));

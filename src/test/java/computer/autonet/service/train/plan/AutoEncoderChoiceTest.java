@@ -99,9 +99,8 @@ class AutoEncoderChoiceTest {
 
         runs.train("model", job(), "--model=auto", "--batch=2");
 
-        assertThat(ModelFolder.read(folder.resolve("model")).manifest().family()).isEqualTo("conv-jepa");
+        assertThat(ModelFolder.read(folder.resolve("model")).manifest().family())
+                .isEqualTo("conv-jepa");
         runs.assertReproduced("model", images);
     }
-
-
 }

@@ -41,7 +41,10 @@ class BalancedWeightsTest {
             Function<TrainWorkflow, TrainWorkflow.Prepared> preparation =
                     reading -> reading.prepare(data, planner, JobPlanner.Scaling.ON);
             assertThat(fraudToHonest(preparation.apply(workflow).order())).isCloseTo(50, within(0.001));
-            assertThat(fraudToHonest(preparation.apply(workflow.silent(workflow.importer().earlier(ReaderRevision.THIRD))).order())).isEqualTo(1);
-}
+            assertThat(fraudToHonest(preparation
+                            .apply(workflow.silent(workflow.importer().earlier(ReaderRevision.THIRD)))
+                            .order()))
+                    .isEqualTo(1);
+        }
     }
 }

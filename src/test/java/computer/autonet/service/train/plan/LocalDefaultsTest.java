@@ -70,9 +70,11 @@ class LocalDefaultsTest {
     @ParameterizedTest
     @ValueSource(strings = {"--model=auto", "--model=mlp"})
     void learn16ARunOfTheLastReleaseContinuesWithItsThreeSolvers(String flag) {
-        TrainingOrder found = local(flag).apply(workflow.silent(workflow.importer().earlier(ReaderRevision.FOURTH))).order();
+        TrainingOrder found = local(flag)
+                .apply(workflow.silent(workflow.importer().earlier(ReaderRevision.FOURTH)))
+                .order();
 
-assertThat(found.first().solvers()).isEqualTo(3);
+        assertThat(found.first().solvers()).isEqualTo(3);
     }
 
     @ParameterizedTest
@@ -102,8 +104,11 @@ assertThat(found.first().solvers()).isEqualTo(3);
 
         try (var named = new DataImporter(flags.reading(), flags.splitting(), note -> {})) {
             assertThat(named.earlierReadings(ReaderRevision.FIFTH))
-                    .map(reader -> local("--model=mlp").apply(workflow.silent(reader)).order().fingerprint())
+                    .map(reader -> local("--model=mlp")
+                            .apply(workflow.silent(reader))
+                            .order()
+                            .fingerprint())
                     .contains(started);
-}
+        }
     }
 }

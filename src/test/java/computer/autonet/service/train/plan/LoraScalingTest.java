@@ -95,10 +95,13 @@ class LoraScalingTest {
 
     @Test
     void aRunOfThePreviousReleaseKeepsPlainAveraging() {
-        TrainingJob job = preparation.apply(workflow.silent(importer.earlier(ReaderRevision.SECOND))).order().first();
+        TrainingJob job = preparation
+                .apply(workflow.silent(importer.earlier(ReaderRevision.SECOND)))
+                .order()
+                .first();
 
         assertThat(optimiser(job)).containsExactly(4_000, AVERAGING);
-}
+    }
 
     private static LoraScaling.Run run(int solvers, double loss, int rounds) {
         return new LoraScaling.Run(solvers, loss, Collections.nCopies(rounds, solvers));

@@ -88,7 +88,6 @@ class TrainingQuoteTest {
         assertThat(terms.scalingOrNone().momentumMicros()).isZero();
     }
 
-
     @Test
     void aBudgetBeyondTheBondsKeepsTheCheckersAndIsNotSpent() {
         TrainingQuote quote = penguins.quote("100000", KnownWorkers.NONE, "--rounds=2");
@@ -161,9 +160,9 @@ class TrainingQuoteTest {
 
     @Test
     void theOwnerIsWarnedWhenStakesRunShort() {
-        assertThat(stakeAdvice( 0, true)).isEmpty();
-        assertThat(stakeAdvice( 0, false)).contains("stakes are in use").doesNotContain("NETWORK_TOO_SMALL");
-        }
+        assertThat(stakeAdvice(0, true)).isEmpty();
+        assertThat(stakeAdvice(0, false)).contains("stakes are in use").doesNotContain("NETWORK_TOO_SMALL");
+    }
 
     @Test
     void proj33APublicProjectGivesWorkersTimeToJoin() {

@@ -113,8 +113,6 @@ class TreeJobsTest {
         return terms.unfit(law).orElseThrow().detail();
     }
 
-
-
     @Test
     void aSearchTriesTreesOnlyIfAskedAndGivesEachTrialRoom() {
         TrainingOrder search = penguins.order(TREES, "--search=12", "--rounds=2");

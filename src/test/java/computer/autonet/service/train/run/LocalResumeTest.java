@@ -12,7 +12,6 @@ import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.training.DispatchingTrainer;
-import computer.autonet.protocol.message.Tag;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.plan.JobPlanner;
@@ -27,6 +26,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,11 +40,18 @@ class LocalResumeTest {
     Path folder;
 
     private TrainOptions penguins(String name) {
-        return TrainOptions.of(PENGUINS).label("species").rounds(2).steps(4).out(folder.resolve(name)).dataDir(folder.resolve(name + "-run"));
+        return TrainOptions.of(PENGUINS)
+                .label("species")
+                .rounds(2)
+                .steps(4)
+                .out(folder.resolve(name))
+                .dataDir(folder.resolve(name + "-run"));
     }
 
     private TrainOptions resuming(String name) {
-        return TrainOptions.withoutData().resume(folder.resolve(name + "-run").toString()).out(folder.resolve(name));
+        return TrainOptions.withoutData()
+                .resume(folder.resolve(name + "-run").toString())
+                .out(folder.resolve(name));
     }
 
     private static void interrupt(TrainOptions options, String line) {
@@ -61,28 +68,48 @@ class LocalResumeTest {
     void learn18ARunContinuesFromItsFolderToAModelThatVerifies() {
         interrupt(penguins("model"), "    1 ");
 
-        assertThatThrownBy(() -> Autonet.train(penguins("model").seed(2).resume(folder.resolve("model-run").toString())))
+        assertThatThrownBy(() -> Autonet.train(penguins("model")
+                        .seed(2)
+                        .resume(folder.resolve("model-run").toString())))
                 .hasMessageStartingWith("DATA_DIR_IN_USE");
-        assertThat(Autonet.train(resuming("model")).hash()).isEqualTo(Autonet.train(penguins("whole")).hash());
-        assertThat(Autonet.verify(folder.resolve("model"), PENGUINS).reproduced()).isTrue();
+        assertThat(Autonet.train(resuming("model")).hash())
+                .isEqualTo(Autonet.train(penguins("whole")).hash());
+        assertThat(Autonet.verify(folder.resolve("model"), PENGUINS).reproduced())
+                .isTrue();
     }
 
     @Test
     @Tag("integration")
     void aFinishedRunKeepsNoFrozenWeightsAndStillDeliversAndVerifies() throws IOException {
         Path text = Files.writeString(
-                folder.resolve("text.txt"), IntStream.range(0, 300).mapToObj(i -> "line " + i).collect(Collectors.joining(" ")));
+                folder.resolve("text.txt"),
+                IntStream.range(0, 300).mapToObj(i -> "line " + i).collect(Collectors.joining(" ")));
         Path run = folder.resolve("tuned-run");
-        TrainOptions options = TrainOptions.of(text).model(TinyLlama.write(folder.resolve("base")).toString())
-                .rounds(1).steps(2).solvers(1).out(folder.resolve("tuned")).dataDir(run);
+        TrainOptions options = TrainOptions.of(text)
+                .model(TinyLlama.write(folder.resolve("base")).toString())
+                .rounds(1)
+                .steps(2)
+                .solvers(1)
+                .out(folder.resolve("tuned"))
+                .dataDir(run);
 
         TrainResult first = Autonet.train(options);
 
-        List<String> frozen = ModelFolder.read(first.folder()).manifest().frozen().values().stream().map(blob -> blob.id().toString()).toList();
+        List<String> frozen = ModelFolder.read(first.folder()).manifest().frozen().values().stream()
+                .map(blob -> blob.id().toString())
+                .toList();
         try (Stream<Path> files = Files.walk(run)) {
-            assertThat(files.map(file -> String.valueOf(file.getFileName())).toList()).doesNotContainAnyElementsOf(frozen).doesNotContain("work");
+            assertThat(files.map(file -> String.valueOf(file.getFileName())).toList())
+                    .doesNotContainAnyElementsOf(frozen)
+                    .doesNotContain("work");
         }
-        assertThat(Main.run("verify", JsonMappers.JSON.readTree(first.json()).required("export").asText())).isZero();
+        assertThat(Main.run(
+                        "verify",
+                        JsonMappers.JSON
+                                .readTree(first.json())
+                                .required("export")
+                                .asText()))
+                .isZero();
         assertThat(Autonet.train(options).hash()).isEqualTo(first.hash());
         assertThatThrownBy(() -> Autonet.train(resuming("tuned"))).hasMessageStartingWith("DATA_MISSING");
     }
@@ -92,20 +119,24 @@ class LocalResumeTest {
     void aSearchNeedsItsCommand() {
         interrupt(penguins("model").search(2).solvers(1), "rung ");
 
-        assertThatThrownBy(() -> Autonet.train(resuming("model"))).hasMessageContainingAll("DATA_MISSING", "to the command that began it");
+        assertThatThrownBy(() -> Autonet.train(resuming("model")))
+                .hasMessageContainingAll("DATA_MISSING", "to the command that began it");
     }
 
     @Test
     void aFolderWithoutARunAndOptionsThatAreFixedOrRemoteAreRefused() {
         assertThatThrownBy(() -> Autonet.train(resuming("none"))).hasMessageContaining("holds no training run");
         assertThatThrownBy(() -> Autonet.train(resuming("none").rounds(3))).hasMessageContaining("options are fixed");
-        assertThatThrownBy(() -> Autonet.train(resuming("none").budget("5"))).hasMessageContaining("--budget does not apply");
+        assertThatThrownBy(() -> Autonet.train(resuming("none").budget("5")))
+                .hasMessageContaining("--budget does not apply");
     }
 
     @Test
     void learn18OnlyAnUnfinishedRunThatMayBeTheSameCommandsStopsANewJob() throws IOException {
-        List<Path> same = List.of(RunFolder.claim(folder.resolve("same"), JOB, Optional.of(COMMAND)).path());
-        List<Path> unknown = List.of(RunFolder.claim(folder.resolve("unknown"), JOB, Optional.empty()).path());
+        List<Path> same = List.of(RunFolder.claim(folder.resolve("same"), JOB, Optional.of(COMMAND))
+                .path());
+        List<Path> unknown = List.of(RunFolder.claim(folder.resolve("unknown"), JOB, Optional.empty())
+                .path());
 
         RunFolder.requireNoneUnfinished(same, OTHER, OTHER);
         for (List<Path> runs : List.of(same, unknown)) {
@@ -120,7 +151,8 @@ class LocalResumeTest {
     @Test
     void learn18ACommandsFingerprintDependsOnItsOptionsAndNotOnTheReader() {
         try (var orders = new PenguinOrders()) {
-            TrainWorkflow today = orders.workflow(TrainingListener.NONE, DispatchingTrainer.withThreads(1), folder, Optional.empty());
+            TrainWorkflow today =
+                    orders.workflow(TrainingListener.NONE, DispatchingTrainer.withThreads(1), folder, Optional.empty());
             TrainWorkflow earlier = today.silent(today.importer().earlier(ReaderRevision.FIFTH));
             JobPlanner planner = PenguinOrders.flags("--model=auto");
             TrainWorkflow.Prepared one = today.prepare(PENGUINS, planner, JobPlanner.Scaling.ON);

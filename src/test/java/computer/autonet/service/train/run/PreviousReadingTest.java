@@ -37,12 +37,11 @@ class PreviousReadingTest {
             // The name of the marker that the release wrote for this command.
             Predicate<TrainingOrder> released =
                     order -> order.fingerprint().brief().equals("8b31102e");
-            assertThat(preparation.apply(workflow.silent(workflow.importer().earlier(ReaderRevision.SECOND)))
+            assertThat(preparation
+                            .apply(workflow.silent(workflow.importer().earlier(ReaderRevision.SECOND)))
                             .order())
                     .matches(released);
-            assertThat(preparation.apply(workflow)
-                            .order())
-                    .matches(released.negate());
+            assertThat(preparation.apply(workflow).order()).matches(released.negate());
         }
     }
 
@@ -70,11 +69,11 @@ class PreviousReadingTest {
                     order.first().initial().manifest().schema().target().equals(new ExampleSchema.Tags(2));
             ReaderRevision reader = RunFolder.find(run).orElseThrow().reader();
 
-assertThat(preparation.apply(workflow).order()).matches(started.negate());
-            assertThat(preparation.apply(workflow.silent(importer.earlier(reader)))
+            assertThat(preparation.apply(workflow).order()).matches(started.negate());
+            assertThat(preparation
+                            .apply(workflow.silent(importer.earlier(reader)))
                             .order())
                     .matches(started);
         }
     }
-
 }
