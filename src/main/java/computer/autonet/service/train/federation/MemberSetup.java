@@ -90,7 +90,7 @@ final class MemberSetup {
 
     /** The study with the protocol that this member uses. */
     Study study(StudyHistory history) {
-        return history.applyTo(written, Optional.empty());
+        return history.applyTo(written);
     }
 
     /** Reads and checks the member's data. The caller closes the learner. */
