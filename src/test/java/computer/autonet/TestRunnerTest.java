@@ -182,7 +182,7 @@ class TestRunnerTest {
 
         write("docs/page.md", "changed");
         assertThat(run(0, "--suite unit --suite compat")).containsExactly("protos", "unit-BTest");
-        write("docs/reference/cli.md", "the recordings' checker reads this");
+        write("docs/reference/cli/train.md", "the recordings' checker reads this");
         assertThat(classesOfTheGate()).containsExactlyInAnyOrder("unit-BTest", "recorded-1", "recorded-2");
     }
 
