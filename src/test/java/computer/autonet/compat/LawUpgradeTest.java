@@ -69,7 +69,8 @@ class LawUpgradeTest extends AtAReleasedNode {
             JsonNode trained = asOwner(
                     port,
                     "train " + table() + " --label large --model trees --rounds 1 --steps 2 --solvers 2 --budget 20"
-                            + " --publish-data --out " + folder.resolve("trained"));
+                            + " --publish-data --out " + folder.resolve("trained") + " --data-dir "
+                            + folder.resolve("run"));
 
             assertThat(trained.required("resultRound").asInt()).as(node.text()).isEqualTo(1);
         }
