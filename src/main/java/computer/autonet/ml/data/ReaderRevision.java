@@ -19,17 +19,8 @@ public enum ReaderRevision {
         return compareTo(feature.since) >= 0;
     }
 
-    public boolean isAtLeast(ReaderRevision other) {
-        return compareTo(other) >= 0;
-    }
-
     /** The rows in which a value must occur before a model stores it, or its mean label (DATA-43). */
     public int minStoredRows() {
         return has(ReaderFeature.WITHHELD_VALUES) ? 5 : 1;
-    }
-
-    /** Whether it reads cells as the latest revision does. */
-    public boolean isCurrent() {
-        return isAtLeast(THIRD);
     }
 }

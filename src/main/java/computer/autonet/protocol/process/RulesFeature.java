@@ -43,7 +43,6 @@ public enum RulesFeature {
     MARKET_REMEDIES(3, "a repeated challenge, or the recovery of royalties and debts"),
     MARKETS(2, "a market"),
     MODEL_MANIFESTS(2, "this model", Wording.MODEL),
-    MODEL_PRICES(6, "a price that follows the model"),
     MODEL_REVIEWS(3, "a review of a model"),
     NETWORK_COURT(5, "the network's own court"),
     NETWORK_FEE(6, "a fee for validators"),

@@ -157,10 +157,6 @@ public record ReadOptions(
         return withFileOptions(fileOptions.atMost(latest));
     }
 
-    public ReadOptions asLegacy() {
-        return withFileOptions(fileOptions.asLegacy());
-    }
-
     ReadOptions ignoring(String column) {
         List<String> more = Stream.concat(ignored.stream(), Stream.of(column)).toList();
         return new ReadOptions(
