@@ -4,7 +4,6 @@ import computer.autonet.port.federation.StudyOptions;
 import computer.autonet.port.federation.StudyProtocol;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.training.WorkStore;
-import java.util.Optional;
 
 /**
  * How far a member has got in a study, which decides its protocol (FED-19).
@@ -18,10 +17,6 @@ public record StudyHistory(boolean hasBegun, StudyProtocol protocol) {
     /** Only reads the store. */
     public static StudyHistory of(WorkStore store) {
         return MemberRecords.history(store);
-    }
-
-    public Study applyTo(Study study, Optional<StudyProtocol> unused) {
-        return applyTo(study);
     }
 
     /** The study with this member's protocol. */
