@@ -654,8 +654,10 @@
                 <delete dir="${project.build.directory}/lib"/>
                 <zip destfile="${project.build.directory}/lib/program-defaults.jar" basedir="src/main/resources"
                      includes="*.conf,logback.xml,autonet-defaults.txt" modificationtime="2026-11-01T00:00:00"/>
+                <copy todir="${project.build.directory}/lib/jvm-options" flatten="true">
+                  <fileset dir="${project.basedir}" includes="deploy/jvm-options/*"/>
+                </copy>
                 <copy todir="${project.build.directory}/lib" flatten="true">
-                  <fileset dir="${project.basedir}" includes="deploy/jvm-options"/>
                   <restrict>
                     <path refid="maven.runtime.classpath"/>
                     <name name="*.jar"/>

@@ -100,7 +100,7 @@ def program_wheel(jdk: Jdk, tag: str, jar: Path, required: list[Path]) -> Path:
     files = {
         **tree(HERE / PACKAGE, HERE / PACKAGE),
         **tree(CHECKOUT / "examples", CHECKOUT),
-        "jvm-options": CHECKOUT / "deploy/jvm-options",
+        **tree(CHECKOUT / "deploy/jvm-options", CHECKOUT / "deploy"),
     }
     added = {**kernels(jdk.platform), "META-INF/autonet-commit": commit_file()}
     return wheel(

@@ -30,7 +30,7 @@ def main() -> int:
 def _run(words: list[str]) -> int:
     _allow_all_file_names()
     jvm = Jvm(words)
-    if "@low-priority" in jvm.options.facts:
+    if jvm.options.low_priority:
         _lower_priority()
     command = jvm.command(_more_jars())
     properties = {"autonet.home": str(HOME), "autonet.command": _called()}
@@ -43,7 +43,7 @@ def _run(words: list[str]) -> int:
             command += _terminal_flags() if has_escapes else []
             return windows.run(command, properties, [MAIN, *words], jvm.options.environment)
     archive = ClassArchive()
-    command += archive.flags(jvm.options.facts)
+    command += archive.flags()
     archive.request()
     command += [*_terminal_flags(), *(f"-D{name}={value}" for name, value in properties.items()), MAIN, *words]
     # Python ignores these, and the program would inherit that.

@@ -1,7 +1,5 @@
 """The class archive (CDS), which shortens the JVM's start. A background job writes it after the first command.
 
-From Java 25 on, the job also writes an ahead-of-time cache, which deploy/jvm-options gives to trainings on small tables.
-
 Windows gets none, because the job could only be tried under Wine, where it ran for minutes without finishing.
 """
 
@@ -29,9 +27,6 @@ RETRY_SECONDS = 3600
 # These lambdas would keep picocli out of the archive, and crash JDK 17.
 UNFIT_LAMBDAS = rb"(?m)^@lambda-proxy .*(picocli|corretto).*\n"
 
-# Cached adapters are machine code for this processor, and would crash another that shares the home folder.
-PORTABLE = ("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching")
-
 
 class ClassArchive:
     """One folder in the user's cache for each installation. Without a usable cache, commands only start slower."""
@@ -42,18 +37,10 @@ class ClassArchive:
             with suppress(RuntimeError, OSError):
                 self._folder = _cache() / "autonet" / "classes" / _key(HOME)
 
-    def flags(self, facts: set[str]) -> list[str]:
-        # The JVM refuses a cache together with some options, such as -Xshare.
-        has_options = any(map(os.environ.get, ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")))
+    def flags(self) -> list[str]:
         with suppress(OSError):
-            if self._folder and "@aot-cache" in facts and not has_options and (self._folder / "train.aot").is_file():
-                file = self._folder / "train.aot"
-                quiet = ["-Xlog:disable", "-Xlog:all=error,aot*=off,cds*=off:stderr"]
-                # The JVM would crash on a damaged cache that it did not verify.
-                return [f"-XX:AOTCache={file}", "-XX:+VerifySharedSpaces", *quiet]
-            if self._folder and (self._folder / "classes.jsa").is_file():
-                file = self._folder / "classes.jsa"
-                return [f"-XX:SharedArchiveFile={file}", "-Xlog:disable", "-Xlog:all=error:stderr"]
+            if self._folder and (file := self._folder / "classes.jsa").is_file():
+                return [f"-XX:SharedArchiveFile={file}"]
         return []
 
     def request(self) -> None:
@@ -103,7 +90,7 @@ def _write(command_pid: int) -> None:
     while os.getppid() == command_pid and time.monotonic() < deadline:
         time.sleep(1)
     delete_unused(Path.cwd().parent)
-    jvm = Jvm([":archive"])
+    jvm = Jvm(None)
     # The rehearsal must not use the user's gateway, keys or certificates.
     environment = {name: value for name, value in jvm.options.environment.items() if not name.startswith("AUTONET_")}
 
@@ -116,15 +103,6 @@ def _write(command_pid: int) -> None:
     java("-Xshare:dump", f"-XX:SharedClassListFile={classes}", "-XX:SharedArchiveFile=new.jsa")
     classes.unlink()
     _publish("new.jsa", "classes.jsa")
-    if "@java25" in jvm.options.facts:
-        try:
-            both = (*PORTABLE, "-XX:AOTConfiguration=new.log")
-            java(*both, "-XX:TieredStopAtLevel=1", "-XX:AOTMode=record", WARMUP, "--only-train")
-            java(*both, "-XX:AOTMode=create", "-XX:AOTCache=new.aot")
-            _publish("new.aot", "train.aot")
-        finally:
-            for name in ("new.log", "new.aot"):
-                Path(name).unlink(missing_ok=True)
 
 
 def _publish(draft: str, name: str) -> None:

@@ -15,11 +15,13 @@ if sys.platform == "win32":
 else:
     java_path = os.fspath
 
+BOOT_JARS = ["bcprov-", "bcutil-", "bcpkix-"]
+
 
 class Jvm:
-    """The JVM for one command. Raises LaunchError unless all wheels of one build are installed."""
+    """The JVM for one command, or for none. Raises LaunchError unless all wheels of one build are installed."""
 
-    def __init__(self, words: Sequence[str]) -> None:
+    def __init__(self, words: Sequence[str] | None) -> None:
         self._build = json.loads((HOME / "build.json").read_bytes())
         # The wheels do not require each other, because pip would look for a missing one on an index.
         for name, version in self._build["wheels"].items():
@@ -28,9 +30,8 @@ class Jvm:
                     f"INSTALL_INCOMPLETE: the wheel {name}-{version} is not installed; "
                     "install all wheels of one folder with pip install DIR/*.whl"
                 )
-        table = (HOME / "jvm-options").read_text(encoding="utf-8")
-        self.options = Options(table, words, self._build["java"], os.environ)
-        if "@chained-signals" in self.options.facts:
+        self.options = Options(HOME / "jvm-options", words, self._build["java"], os.environ)
+        if self.options.chains_signals:
             self._preload(HOME / "jre" / "lib" / "libjsig.so")
 
     def _preload(self, library: Path) -> None:
@@ -49,8 +50,11 @@ class Jvm:
         def named(names: list[str]) -> list[str]:
             return [os.path.join(lib, jar) for name in names for jar in fnmatch.filter(jars, name + "*.jar")]
 
-        command = [os.path.join(home, "jre", "bin", "java.exe" if os.name == "nt" else "java"), *self.options.flags]
+        command = [os.path.join(home, "jre", "bin", "java.exe" if os.name == "nt" else "java")]
+        command += ["@" + os.path.join(home, "jvm-options", name) for name in self.options.files]
+        # A linked runtime has no libraries for windows and fonts.
+        command += [*self.options.flags, "-Djava.awt.headless=true"]
         if self._build["bootClassPath"]:
-            command.append("-Xbootclasspath/a:" + os.pathsep.join(named(self.options.boot)))
+            command.append("-Xbootclasspath/a:" + os.pathsep.join(named(BOOT_JARS)))
         folders = [os.path.join(folder, "*") for folder in (lib, *map(java_path, more_jars))]
-        return [*command, "-cp", os.pathsep.join(named(self.options.first) + folders)]
+        return [*command, "-cp", os.pathsep.join(named(self.options.first_jars) + folders)]

@@ -1,4 +1,4 @@
-"""Applies the table deploy/jvm-options, whose first lines describe its format."""
+"""Chooses the JVM's options from the folder jvm-options, as the script autonet does. That script gives the reasons."""
 
 import math
 import os
@@ -11,104 +11,82 @@ from pathlib import Path
 # The class archive needs compressed pointers, which end at 32 GiB.
 MAX_HEAP_MEBIBYTES = 30_000
 
-SMALL_FILE_BYTES = 65_536
-SMALL_FILE_LINES = 600
+NODE_MARGIN_MEBIBYTES = 2048
 
 LARGE_HEAP = r"(?i)([3-9]|\d\d+)g|(2[1-9]\d\d|[3-9]\d{3}|\d{5,})m"
 
 
 class Options:
-    """The flags, environment, facts and order of jars for one command on Java `feature`."""
+    """The argument files, further flags and environment on Java `feature`. Without words, those of every JVM."""
 
-    def __init__(self, table: str, words: Sequence[str], feature: int, environment: Mapping[str, str]) -> None:
+    def __init__(self, folder: Path, words: Sequence[str] | None, feature: int, environment: Mapping[str, str]) -> None:
+        self._folder = folder
+        self._line = " ".join(words or ()) + " "
+        self.files = ["common.args"]
         self.flags: list[str] = []
-        self.boot: list[str] = []
-        self.first: list[str] = []
-        self.environment = dict(environment)
-        self.facts = {"@wheel", *(f"@java{number}" for number in range(feature + 1))}
-        self._words = words
-        self._line = " ".join(words) + " $ "
-        applies = False
-        for row in table.splitlines():
-            keyword, _, values = row.strip().partition(" ")
-            if keyword == "when" or (applies and keyword in ("and", "unless")):
-                applies = any(map(self._holds, values.split(" | "))) != (keyword == "unless")
-            elif applies and keyword == "only":
-                applies = all(word.split("=")[0] in values.split() for word in self._line.split() if word[0] == "-")
-            elif applies and keyword == "stop":
-                break
-            elif applies and keyword not in ("", "#"):
-                self._act(keyword, values.split())
+        self.first_jars = " ".join(self._rows("first-jars")).split()
+        variables = dict(row.split("=", 1) for row in self._rows("variables"))
+        self.environment = {**environment, **variables}
+        self.low_priority = self._matches("worker *--low-priority")
+        self.chains_signals = self._matches("device | * --engine[ =][oO][pP][eE][nN][cC][lL]")
+        if feature >= 24:
+            self.flags += ["--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"]
+        if feature < 25:
+            self.flags += ["-XX:+UnlockDiagnosticVMOptions", "-XX:GCLockerRetryAllocationCount=10000"]
+        if words is not None:
+            self._choose_for_command()
+        if self._matches("* --engine[ =]djl"):
+            for name in variables:
+                del self.environment[name]
 
-    def _holds(self, pattern: str) -> bool:
-        if pattern == "@avx512":
-            # An emulated machine can show its host's processor.
-            return sys.platform == "linux" and os.uname().machine == "x86_64" and "avx512vl" in _read("/proc/cpuinfo")
-        if pattern == "@huge-pages":
-            return "[madvise]" in _read("/sys/kernel/mm/transparent_hugepage/enabled")
-        if pattern == "@small-file":
-            return any(map(_is_small, self._words[1:2]))
-        return pattern in self.facts if pattern.startswith("@") else fnmatchcase(self._line, pattern + " *")
+    def _rows(self, name: str) -> list[str]:
+        lines = (self._folder / name).read_text(encoding="utf-8").splitlines()
+        return [line for line in lines if line and not line.startswith("#")]
 
-    def _act(self, action: str, values: list[str]) -> None:
-        match action:
-            case "flags":
-                self.flags += values
-            case "boot":
-                self.boot += values
-            case "first":
-                self.first += values
-            case "fact":
-                self.facts.update(values)
-            case "set" | "default":
-                for name, value in (each.split("=", 1) for each in values):
-                    if action == "set" or not self.environment.get(name):
-                        self.environment[name] = value
-            case "unset":
-                for name in values:
-                    self.environment.pop(name, None)
-            case "tier":
-                tier = self.environment.get("AUTONET_TIER") or values[0]
-                self.flags.append(f"-XX:TieredStopAtLevel={tier}")
-                self.facts.add(f"@tier{tier}")
-            case "heap":
-                self._choose_heap(self.environment.get("AUTONET_HEAP") or " ".join(values))
-            case "cores":
-                self._choose_cores()
-            case _:
-                raise ValueError(f"jvm-options has the unknown action {action}")
+    def _matches(self, patterns: str) -> bool:
+        return any(fnmatchcase(self._line, pattern + " *") for pattern in patterns.split(" | "))
+
+    def _choose_for_command(self) -> None:
+        rows = (row.split(maxsplit=3) for row in self._rows("commands"))
+        kind, heap, collector, _ = next(row for row in rows if self._matches(row[3]))
+        self.files.append(f"{kind}.args")
+        self._choose_cores()
+        if self._choose_heap(self.environment.get("AUTONET_HEAP") or heap):
+            self.files += [f"heap-{name}.args" for name in ("large", collector) if name != "-"]
+        if tier := self.environment.get("AUTONET_TIER"):
+            self.flags.append(f"-XX:TieredStopAtLevel={tier}")
+        if kind != "short" and heap != "2g":
+            if sys.platform == "linux" and os.uname().machine == "x86_64" and "avx512vl" in _read("/proc/cpuinfo"):
+                self.flags.append("-XX:UseAVX=3")
+            if heap == "75%" and "[madvise]" in _read("/sys/kernel/mm/transparent_hugepage/enabled"):
+                self.flags.append("-XX:+UseTransparentHugePages")
+        if self.low_priority:
+            self.flags.append("-Dautonet.low-priority=true")
+        if kind == "serve" and not self.environment.get("MALLOC_ARENA_MAX"):
+            self.environment["MALLOC_ARENA_MAX"] = "2"
 
     def _choose_cores(self) -> None:
         given = " ".join(self.environment.get(name, "") for name in ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"))
         if sys.platform == "linux" and "ActiveProcessorCount" not in given and (limit := cpu_limit()):
             self.flags.append(f"-XX:ActiveProcessorCount={min(limit, len(os.sched_getaffinity(0)))}")
 
-    def _choose_heap(self, heap: str) -> None:
+    def _choose_heap(self, heap: str) -> bool:
+        """Adds its flag, and tells whether the heap is large."""
         limit = memory_limit()
-        if share := re.fullmatch(r"([1-9]\d?)%( \d+)?", heap):
+        if share := re.fullmatch(r"([1-9]\d?)%(-2g)?", heap):
             machine = _read("/proc/meminfo").split()
             if not machine:
-                self.facts.add("@unknown-memory")
-                return
+                self.flags += [f"-XX:MaxRAMPercentage={share[1]}", "-XX:+UseCompressedOops"]
+                return True
             memory = min(int(machine[1]) >> 10, limit or sys.maxsize)
-            margin = int(share[2] or 0)
+            margin = NODE_MARGIN_MEBIBYTES if share[2] else 0
             heap = f"{max(margin, min(memory * int(share[1]) // 100, memory - margin, MAX_HEAP_MEBIBYTES))}m"
         # The kernel kills a process at its limit without a message, so a default heap leaves a quarter for the rest.
         if limit and not self.environment.get("AUTONET_HEAP"):
             mebibytes = int(heap[:-1]) * (1024 if heap.endswith("g") else 1)
             heap = heap if mebibytes <= limit * 3 // 4 else f"{limit * 3 // 4}m"
         self.flags.append(f"-Xmx{heap}")
-        if re.fullmatch(LARGE_HEAP, heap):
-            self.facts.add("@large-heap")
-
-
-def _is_small(name: str) -> bool:
-    file = Path(name)
-    try:
-        fits = file.is_file() and file.stat().st_size <= SMALL_FILE_BYTES
-        return fits and file.read_bytes().count(b"\n") <= SMALL_FILE_LINES
-    except OSError:
-        return False
+        return bool(re.fullmatch(LARGE_HEAP, heap))
 
 
 def memory_limit() -> int | None:

@@ -13,7 +13,7 @@ from pathlib import Path
 from unittest import mock
 
 CHECKOUT = Path(__file__).resolve().parents[3]
-TABLE = CHECKOUT / "deploy/jvm-options"
+OPTIONS = CHECKOUT / "deploy/jvm-options"
 sys.path.insert(0, str(CHECKOUT / "deploy/wheels"))
 
 from autonet_runtime import archive, options
@@ -23,10 +23,14 @@ for word; do
   case $word in
     -XX:DumpLoadedClassList=classes.txt) echo rehearsed >classes.txt ;;
     -XX:SharedArchiveFile=new.jsa) cp classes.txt new.jsa ;;
-    -XX:AOTCache=new.aot) echo "$@" >new.aot ;;
   esac
 done
-printf '%s\\n' "$@"
+for word; do
+  case $word in
+    @*.args) grep '^-' "${word#@}" ;;
+    *) printf '%s\\n' "$word" ;;
+  esac
+done
 env | grep -E '^(OMP|MKL|ATEN|ONEDNN|MALLOC|LC_ALL)' | sort
 exit 7
 """
@@ -34,10 +38,10 @@ exit 7
 
 def commands():
     """A command for each glob in the table, and those that combine conditions."""
-    conditions = re.findall(r"(?m)^(?:when|and|unless) (.*)", TABLE.read_text())
-    globs = {each for condition in conditions for each in condition.split(" | ") if each[0] not in "@*"}
-    plain = [re.sub(r"\[(.).*?]", r"\1", each).replace("*", "x").removesuffix(" $") for each in sorted(globs)]
-    combined = ["", "demo --serve", "key create a --type=RSA", "bench overhead votes", "train a --engine djl"]
+    rows = re.findall(r"(?m)^\w+ +\S+ +\S+ +(.*)", (OPTIONS / "commands").read_text())
+    globs = {each for patterns in rows for each in patterns.split(" | ")}
+    plain = [re.sub(r"\[(.).*?]", r"\1", each).replace("*", "x") for each in sorted(globs)]
+    combined = ["", "demo --serve", "key create a --type=RSA", "worker --low-priority", "train a --engine djl"]
     return [each.split() for each in [*plain, *combined, "train a --label=b --text c", "trainer"]]
 
 
@@ -59,8 +63,8 @@ class Launchers(unittest.TestCase):
             self.write(f"lib/{name}.jar", "")
         self.write("jre/lib/modules", "")
         self.write("jre/bin/java", JAVA)
-        self.write("jvm-options", TABLE.read_text())
-        self.write("deploy/jvm-options", TABLE.read_text())
+        shutil.copytree(OPTIONS, self.home / "jvm-options")
+        shutil.copytree(OPTIONS, self.home / "deploy/jvm-options")
         self.shell = [shutil.copy(CHECKOUT / "autonet", self.home)]
         self.python = [sys.executable, "-S", "-m", "autonet_runtime"]
         self.use_java(17)
@@ -85,29 +89,29 @@ class Launchers(unittest.TestCase):
         for feature, variables in [(17, {}), (25, {"AUTONET_HEAP": "2g", "AUTONET_TIER": "4"})]:
             self.use_java(feature)
             for words in commands():
-                chosen = options.Options(TABLE.read_text().replace(" | @wheel", ""), words, feature, variables)
+                chosen = options.Options(OPTIONS, words, feature, variables)
                 added = [f"{name}={value}" for name, value in chosen.environment.items() if name not in variables]
                 printed = self.start(*self.shell, "--jvm-options", *words, status=0, **variables)
-                self.assertEqual(printed, chosen.flags + added, words)
+                lines = [line for name in chosen.files for line in (OPTIONS / name).read_text().splitlines()]
+                self.assertEqual(printed, [line for line in lines if line[0] == "-"] + chosen.flags + added, words)
 
-    def test_both_leave_out_c2_only_for_a_small_table_with_default_work(self):
-        self.write("small table.csv", "x" * 65_536)
-        self.write("long.csv", "x\n" * 601)
-        self.write("large.csv", "x" * 65_537)
-        for file, flags, tier in [
-            ("small table.csv", "--label y", 1),
-            ("small table.csv", "--label=y --model=auto --out model --json", 1),
-            ("small table.csv", "--label y --model mlp:1024", 4),
-            ("small table.csv", "--label y --search 16", 4),
-            ("small table.csv", "--label y --rounds=900", 4),
-            ("small table.csv", "--text x --label y", 4),
-            ("large.csv", "--label y", 4),
-            ("long.csv", "--label y", 4),
-            ("missing.csv", "--label y", 4),
+    def test_each_kind_of_command_gets_its_files(self):
+        for line, files in [
+            ("status", "short heap-large"),
+            ("node", "long heap-large"),
+            ("serve model", "serve heap-large heap-serve"),
+            ("train a.csv --label y", "compute heap-large heap-table"),
+            ("train a.csv --label y --text=x", "compute heap-large heap-training"),
+            ("infer --input=a.csv --check 5%", "compute heap-large"),
         ]:
-            for launcher in (self.shell, self.python):
-                started = self.start(*launcher, "train", self.home / file, *flags.split())
-                self.assertIn(f"-XX:TieredStopAtLevel={tier}", started, (file, flags))
+            names = [f"{name}.args" for name in ["common", *files.split()]]
+            self.assertEqual(options.Options(OPTIONS, line.split(), 17, {"AUTONET_HEAP": "3g"}).files, names)
+            self.assertEqual(options.Options(OPTIONS, line.split(), 17, {"AUTONET_HEAP": "2g"}).files, names[:2])
+
+    def test_autonet_tier_overrides_the_files(self):
+        for launcher in (self.shell, self.python):
+            tiers = [line for line in self.start(*launcher, "train", AUTONET_TIER="1") if "TieredStopAtLevel" in line]
+            self.assertEqual(tiers[-1], "-XX:TieredStopAtLevel=1")
 
     def test_both_start_java_alike(self):
         def started(launcher, words):
@@ -138,11 +142,12 @@ class Launchers(unittest.TestCase):
 
     def test_mcp_runs_like_the_pipe(self):
         mcp, pipe = (self.start(*self.shell, "--jvm-options", word, status=0) for word in ("mcp", "--pipe=1"))
-        self.assertEqual([line for line in mcp if "stderr" not in line.lower() and line != "-Xlog:disable"], pipe)
+        self.assertEqual(mcp, pipe)
+        self.assertIn("-XX:+DisplayVMOutputToStderr", mcp)
         self.assertIn("-XX:TieredStopAtLevel=4", mcp)
 
     def test_the_dockerfile_has_the_variables_of_the_table(self):
-        variables = [line for line in self.start(*self.shell, "--jvm-options", ":image", status=0) if line[0] != "-"]
+        variables = [line for line in self.start(*self.shell, "--jvm-options", ":common", status=0) if line[0] != "-"]
         self.assertIn("ENV " + " ".join(variables), (CHECKOUT / "deploy/image/Dockerfile").read_text().splitlines())
 
     def test_the_script_follows_a_chain_of_relative_links(self):
@@ -154,12 +159,12 @@ class Launchers(unittest.TestCase):
         files = {"/proc/meminfo": "MemTotal: 16777216 kB", "/proc/self/cgroup": "0::/a/b"}
         files |= {"/sys/fs/cgroup/a/b/memory.max": "max", "/sys/fs/cgroup/a/memory.max": "8589934592\n"}
         with mock.patch.object(options, "_read", lambda path: files.get(path, "")):
-            self.assertIn("-Xmx6144m", options.Options(TABLE.read_text(), ["train"], 17, {}).flags)
+            self.assertIn("-Xmx6144m", options.Options(OPTIONS, ["train"], 17, {}).flags)
             for limit, heap in [(2, 1536), (3, 2048), (6, 4096), (16, 12288)]:
                 files["/sys/fs/cgroup/a/memory.max"] = str(limit << 30)
-                self.assertIn(f"-Xmx{heap}m", options.Options(TABLE.read_text(), ["node"], 17, {}).flags)
+                self.assertIn(f"-Xmx{heap}m", options.Options(OPTIONS, ["node"], 17, {}).flags)
             files.clear()
-            self.assertIn("-XX:MaxRAMPercentage=75", options.Options(TABLE.read_text(), ["train"], 17, {}).flags)
+            self.assertIn("-XX:MaxRAMPercentage=75", options.Options(OPTIONS, ["train"], 17, {}).flags)
 
     def test_both_read_a_containers_limits_alike(self):
         cores = len(os.sched_getaffinity(0))
@@ -181,7 +186,7 @@ class Launchers(unittest.TestCase):
             self.write("autonet", re.sub("/proc/self/cgroup|/sys/fs/cgroup", f'"{root}"\\g<0>', script))
             printed = self.start(*self.shell, "--jvm-options", "status", status=0, **variables)
             with mock.patch.object(options, "_read", lambda path, root=root, read=options._read: read(f"{root}{path}")):
-                chosen = options.Options(TABLE.read_text(), ["status"], 17, variables).flags
+                chosen = options.Options(OPTIONS, ["status"], 17, variables).flags
             for flags in (printed, chosen):
                 found = re.findall(r"(?:ActiveProcessorCount=|-Xmx)(\w+)", " ".join(flags))
                 self.assertEqual(found, list(map(str, expected)), limits)
@@ -211,26 +216,6 @@ class Launchers(unittest.TestCase):
         os.utime(self.home / "lib/autonet.jar", (1, 1))
         archive.delete_unused(cache)
         self.assertEqual(list(cache.iterdir()), [])
-
-    def test_on_java_25_only_a_small_table_gets_the_aot_cache(self):
-        def archives(*words, **variables):
-            lines = self.start(*self.python, *words, status=0, AUTONET_CLASS_ARCHIVE="", **variables)
-            return [Path(line).name for line in lines if line.startswith(("-XX:SharedArchiveFile", "-XX:AOTCache"))]
-
-        self.use_java(25)
-        self.write("jre/bin/java", JAVA.replace("exit 7", ""))
-        self.write("small.csv", "x,y")
-        train = ["train", self.home / "small.csv", "--label=y"]
-        self.assertEqual(archives(*train), [])
-        deadline = time.monotonic() + 300
-        while not list(self.root.glob(".cache/autonet/classes/*/train.aot")) and time.monotonic() < deadline:
-            time.sleep(0.05)
-        self.assertEqual(archives(*train), ["train.aot"])
-        created_with = next(self.root.glob(".cache/autonet/classes/*/train.aot")).read_text()
-        self.assertIn("-XX:-AOTAdapterCaching", created_with)
-        self.assertIn("-XX:+VerifySharedSpaces", self.start(*self.python, *train, status=0, AUTONET_CLASS_ARCHIVE=""))
-        self.assertEqual(archives(*train, JAVA_TOOL_OPTIONS="-Xshare:auto"), ["classes.jsa"])
-        self.assertEqual(archives("status"), ["classes.jsa"])
 
 
 if __name__ == "__main__":

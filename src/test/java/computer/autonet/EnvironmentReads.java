@@ -24,7 +24,7 @@ final class EnvironmentReads {
     /** The first part that matches a file's path is the file's. */
     private static final List<Part> PARTS = List.of(
             new Part(TESTS, "(src/test|\\.ci|contracts)/.*|.*/tests/.*"),
-            new Part("launcher", "autonet|deploy/(jvm-options|wheels/autonet_runtime/.*)"),
+            new Part("launcher", "autonet|deploy/wheels/autonet_runtime/.*"),
             new Part("Python SDK", "sdk/python/.*"),
             new Part("TypeScript SDK", "sdk/typescript/.*"),
             new Part("program", "src/main/(java|resources)/.*(?<!/build)"),
@@ -62,7 +62,7 @@ final class EnvironmentReads {
     private static final Pattern IN_TESTS = Pattern.compile("process\\.env\\." + NAME + " (?:\\?\\?|\\|\\|)");
 
     private static final Pattern IN_CONFIGURATION =
-            Pattern.compile("(?m)(?:\\$\\{(?:\\?|env\\.)?|^ +default )" + NAME + "[}:=]");
+            Pattern.compile("\\$\\{(?:\\?|env\\.)?" + NAME + "[}:=]");
     private static final Pattern IN_SHELL = Pattern.compile("(?<!\\\\)\\$\\{?([A-Z][A-Z0-9_]+)\\b(:?[-+?])?");
     private static final Set<String> OF_SHELL_AND_AWK = Set.of("IFS", "NF", "PWD", "SECONDS");
 
@@ -92,7 +92,7 @@ final class EnvironmentReads {
         if (path.matches(".*\\.(java|py|ts|mjs)")) {
             return inCode(source, part(path).equals(TESTS)).map(name -> name.toUpperCase(Locale.ROOT));
         }
-        if (path.matches(".*(\\.conf|\\.xml|jvm-options)")) {
+        if (path.matches(".*\\.(conf|xml)")) {
             return found(IN_CONFIGURATION, source);
         }
         return source.startsWith("#!") ? inShell(source) : Stream.empty();

@@ -39,8 +39,7 @@ import picocli.CommandLine;
 
 /**
  * Loads the classes that most commands use and exits, so that the launcher can archive them (CDS) and detect an
- * incomplete process kind. It needs no node and leaves no files. With {@code --train} it also trains two tiny models, and with
- * {@code --only-train} it does nothing else.
+ * incomplete process kind. It needs no node and leaves no files. With {@code --train} it also trains two tiny models.
  */
 final class CdsWarmup {
     /** The exit status of a program that cannot start. */
@@ -57,12 +56,6 @@ final class CdsWarmup {
     public static void main(String[] arguments) throws IOException {
         LauncherContract.setUpOutput();
         Main.start("--version");
-        if (List.of(arguments).contains("--only-train")) {
-            try (PrivateFolder folder = PrivateFolder.temporary()) {
-                trainBoth(folder.path());
-            }
-            System.exit(0);
-        }
         try {
             KindCodec.requireComplete();
         } catch (ExceptionInInitializerError e) {

@@ -47,8 +47,12 @@ class LauncherTest {
     @BeforeEach
     void checkOut() throws IOException {
         Files.copy(Path.of("autonet"), checkout.resolve("autonet"), StandardCopyOption.COPY_ATTRIBUTES);
-        Files.createDirectory(checkout.resolve("deploy"));
-        Files.copy(Path.of("deploy/jvm-options"), checkout.resolve("deploy/jvm-options"));
+        Path options = Files.createDirectories(checkout.resolve("deploy/jvm-options"));
+        try (Stream<Path> files = Files.list(Path.of("deploy/jvm-options"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, options.resolve(file.getFileName()));
+            }
+        }
         Files.createDirectories(checkout.resolve("src/main/proto"));
         Files.writeString(checkout.resolve("pom.xml"), "<project/>");
         script("src/main/incremental/build", "[ \"$1\" != update ] || exit 3");
@@ -115,7 +119,7 @@ class LauncherTest {
                 Files.readString(Path.of("autonet"))
                         .replaceAll("/proc/meminfo|/proc/self/cgroup|/sys/fs/cgroup", root + "$0")
                         .replace("set -eu", "set -eu; AUTONET_HEAP=" + heap));
-        script("jdk/bin/java", "printf '%s\\n' \"$@\"");
+        script("jdk/bin/java", "for word; do case $word in @*) cat \"${word#@}\" ;; *) echo \"$word\" ;; esac; done");
         script("bin/sleep", QUICK_SLEEP);
         return launch(command)
                 .inputReader()
@@ -315,17 +319,15 @@ class LauncherTest {
                 Files.createDirectories(checkout.resolve("deploy/image")).resolve("classes.txt"), "java/util/List\n");
         script("bin/sleep", QUICK_SLEEP);
         script("jdk/bin/java", """
-                echo "$*" >>"${0%/*}/calls"
                 for word; do
                   case $word in
                     -XX:DumpLoadedClassList=*) echo java/lang/Object >"${word#*=}" ;;
-                    -XX:SharedArchiveFile=* | -XX:AOTCache=*) archive=${word#*=} ;;
+                    -XX:SharedArchiveFile=*) archive=${word#*=} ;;
                   esac
                 done
                 case "$*" in
                   *CdsWarmup*) . "${0%/*}/rehearsal" ;;
                   *-Xshare:dump*) echo archived >"$archive" ;;
-                  *AOTMode=create*) echo cached >"$archive"; [ ! -f disk-full ] ;;
                   *) cat "${archive:-}" 2>/dev/null || echo plain; exit 7 ;;
                 esac""");
         return shell(
@@ -344,43 +346,6 @@ class LauncherTest {
                         "cat target/run/*/*.jsa",
                         "./autonet predict"))
                 .containsExactly("plain", "7", "plain", "archived", "archived");
-    }
-
-    private List<String> onJava25WithASmallTable(String... lines) throws Exception {
-        Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
-        Files.writeString(checkout.resolve("small.csv"), "x,y\n");
-        return withClassList(
-                "unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS",
-                "./autonet --version >&2",
-                String.join("\n", lines));
-    }
-
-    @Test
-    void onlyASmallTableWithDefaultWorkStartsFromTheAotCache() throws Exception {
-        assertThat(onJava25WithASmallTable(
-                        "./autonet train small.csv --label y --model auto",
-                        "./autonet train small.csv --label y --search 16",
-                        "./autonet train small.csv --label y --model mlp:1024",
-                        "JAVA_TOOL_OPTIONS=-Xshare:auto ./autonet train small.csv --label y",
-                        "seq 601 >large.csv; ./autonet train large.csv --label y",
-                        "./autonet status"))
-                .containsExactly("cached", "archived", "archived", "archived", "archived", "archived");
-    }
-
-    @Test
-    void anAotCacheThatCouldNotBeFinishedIsNeitherUsedNorKept() throws Exception {
-        Files.createFile(checkout.resolve("disk-full"));
-        assertThat(onJava25WithASmallTable("./autonet train small.csv --label y", "find target -name '*.aot*'"))
-                .containsExactly("archived");
-    }
-
-    @Test
-    void theAotCacheHoldsNoMachineCodeAndIsVerifiedBeforeUse() throws Exception {
-        assertThat(onJava25WithASmallTable(
-                        "./autonet train small.csv --label y",
-                        "grep AOTMode=create jdk/bin/calls | grep -c -e -XX:-AOTAdapterCaching",
-                        "grep app.Main jdk/bin/calls | grep AOTCache | grep -c -e -XX:+VerifySharedSpaces"))
-                .containsExactly("cached", "1", "1");
     }
 
     @Test

@@ -57,7 +57,7 @@ class ProgramVersionTest {
         shell("""
                 mkdir -p deploy src/main target/run/one
                 for file in autonet pom.xml .gitattributes deploy/commit deploy/copy-jars deploy/jvm-options; do
-                  cp "$SOURCES/$file" $file
+                  cp -R "$SOURCES/$file" $file
                 done
                 touch README.md
                 git init -q

@@ -62,7 +62,7 @@ class ReleaseDocsTest {
         // The Java of this archive is a script that does nothing.
         String printed = Subprocess.output(List.of("sh", "-ec", """
                 mkdir -p "$0/lib" "$0/jdk/bin"
-                cp autonet "$0" && cp deploy/jvm-options "$0/lib" && cd "$0"
+                cp autonet "$0" && cp -R deploy/jvm-options "$0/lib" && cd "$0"
                 touch -t 202001010000 lib/autonet.jar
                 echo '#!/bin/sh' >jdk/bin/java && chmod +x jdk/bin/java
                 echo 'JAVA_VERSION="17.0.1"' >jdk/release

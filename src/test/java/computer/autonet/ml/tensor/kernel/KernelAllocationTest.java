@@ -90,7 +90,7 @@ class KernelAllocationTest {
                 "-Xmn32m",
                 "-Xlog:gc"));
         COMPILER_FLAG
-                .matcher(Files.readString(Path.of("deploy/jvm-options")))
+                .matcher(Files.readString(Path.of("deploy/jvm-options/compute.args")))
                 .results()
                 .map(MatchResult::group)
                 .forEach(flags::add);
