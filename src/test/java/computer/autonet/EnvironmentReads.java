@@ -61,8 +61,7 @@ final class EnvironmentReads {
     /** A variable that a test's script cannot do without comes from the test that starts it, so only one with a default counts. */
     private static final Pattern IN_TESTS = Pattern.compile("process\\.env\\." + NAME + " (?:\\?\\?|\\|\\|)");
 
-    private static final Pattern IN_CONFIGURATION =
-            Pattern.compile("\\$\\{(?:\\?|env\\.)?" + NAME + "[}:=]");
+    private static final Pattern IN_CONFIGURATION = Pattern.compile("\\$\\{(?:\\?|env\\.)?" + NAME + "[}:=]");
     private static final Pattern IN_SHELL = Pattern.compile("(?<!\\\\)\\$\\{?([A-Z][A-Z0-9_]+)\\b(:?[-+?])?");
     private static final Set<String> OF_SHELL_AND_AWK = Set.of("IFS", "NF", "PWD", "SECONDS");
 

@@ -88,6 +88,6 @@ public final class Egress {
     }
 
     X509TrustManager trust() {
-        return new MachineTrust(CaSource.all(this));
+        return new MachineTrust(this);
     }
 }

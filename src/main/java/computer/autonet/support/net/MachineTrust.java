@@ -2,16 +2,17 @@ package computer.autonet.support.net;
 
 import computer.autonet.base.TerminalText;
 import computer.autonet.support.net.ConnectionProblem.Reason;
+import java.io.IOException;
 import java.net.Socket;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
 
-/** Accepts a server whose chain the JDK validates against any one source of CAs. Later sources are read only if earlier ones fail. */
+/** Lets the JDK validate a server's chain against {@link MachineCas}, which it reads at the first handshake. */
 final class MachineTrust extends X509ExtendedTrustManager {
     private static final int MAX_ISSUER_CHARS = 120;
 
@@ -19,40 +20,50 @@ final class MachineTrust extends X509ExtendedTrustManager {
         void by(X509ExtendedTrustManager manager) throws CertificateException;
     }
 
-    private final List<CaSource> sources;
+    private record Loaded(X509ExtendedTrustManager manager, MachineCas cas) {}
 
-    MachineTrust(List<CaSource> sources) {
-        this.sources = sources;
+    private final Egress egress;
+    private @Nullable Loaded loaded;
+
+    MachineTrust(Egress egress) {
+        this.egress = egress;
+    }
+
+    /** Reads again while a source is unusable, because its file may appear later. */
+    private synchronized Loaded load() throws CertificateException {
+        if (loaded == null || !loaded.cas().defects().isEmpty()) {
+            MachineCas cas = MachineCas.read(egress);
+            try {
+                loaded = new Loaded(CaBundle.trusting(cas.authorities()), cas);
+            } catch (IOException | GeneralSecurityException e) {
+                throw new CertificateException(e);
+            }
+        }
+        return loaded;
     }
 
     private void check(X509Certificate[] chain, Check check) throws CertificateException {
         // The JDK ignores the dates of a self-signed certificate that it trusts.
         chain[0].checkValidity();
-        CertificateException specific = null;
-        for (CaSource source : sources) {
-            Optional<X509ExtendedTrustManager> manager = source.manager();
-            try {
-                if (manager.isPresent()) {
-                    check.by(manager.get());
-                    return;
-                }
-            } catch (CertificateException e) {
-                if (ConnectionProblem.behind(e)
-                        .filter(problem -> problem.reason() == Reason.UNKNOWN_CA)
-                        .isEmpty()) {
-                    specific = e;
-                }
+        Loaded trust = load();
+        try {
+            if (!trust.cas().authorities().isEmpty()) {
+                check.by(trust.manager());
+                return;
+            }
+        } catch (CertificateException e) {
+            if (ConnectionProblem.behind(e)
+                    .filter(problem -> problem.reason() == Reason.UNKNOWN_CA)
+                    .isEmpty()) {
+                throw e;
             }
         }
-        throw specific != null ? specific : new CertificateException(unknownCa(chain[chain.length - 1]));
+        throw new CertificateException(unknownCa(chain[chain.length - 1], trust.cas()));
     }
 
-    private ConnectionProblem unknownCa(X509Certificate last) {
+    private static ConnectionProblem unknownCa(X509Certificate last, MachineCas cas) {
         String issuer = last.getIssuerX500Principal().toString();
-        String defects = sources.stream()
-                .flatMap(source -> source.defect().stream())
-                .map(defect -> ", and " + defect)
-                .collect(Collectors.joining());
+        String defects = cas.defects().stream().map(defect -> ", and " + defect).collect(Collectors.joining());
         return new ConnectionProblem(
                 Reason.UNKNOWN_CA,
                 TerminalText.escape("the server's certificate is from an unknown CA, '"

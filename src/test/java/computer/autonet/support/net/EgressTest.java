@@ -162,13 +162,10 @@ class EgressTest {
     }
 
     @Test
-    void net02TheSystemsBundleIsTheLastSource() throws IOException {
+    void net02TheSystemsBundleIsTrusted() throws IOException {
         Path bundle = Path.of("/etc/ssl/certs/ca-certificates.crt");
         assumeTrue(Files.exists(bundle), "left out: this system has no " + bundle);
-        List<CaSource> sources = CaSource.all(new Egress(Map.of()));
-        assertThat(sources).hasSize(2);
-        assertThat(CaBundle.read(bundle))
-                .isSubsetOf(sources.get(1).manager().orElseThrow().getAcceptedIssuers());
+        assertThat(MachineCas.read(new Egress(Map.of())).authorities()).containsAll(CaBundle.read(bundle));
     }
 
     @Test

@@ -12,16 +12,20 @@ import java.security.KeyStore;
 import java.security.Security;
 import java.security.cert.Certificate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import javax.net.ssl.X509ExtendedTrustManager;
 
-/** One place where this machine keeps CAs. It is read when it is first needed (NET-02). */
-final class CaSource {
+/**
+ * The CAs of Java, of the environment's variables and of the system (NET-02).
+ *
+ * @param defects why some sources could not be read; the others still count
+ */
+record MachineCas(Set<Certificate> authorities, List<String> defects) {
     private static final List<String> VARIABLES =
             List.of("SSL_CERT_FILE", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE", "SSL_CERT_DIR");
 
@@ -36,58 +40,37 @@ final class CaSource {
     /** Each exists only on its own system. The last, with Apple's roots, came with Java 23. */
     private static final List<String> SYSTEM_STORES = List.of("Windows-ROOT", "KeychainStore", "KeychainStore-ROOT");
 
-    private interface Loader {
-        X509ExtendedTrustManager load() throws IOException, GeneralSecurityException;
+    private interface Source {
+        Collection<? extends Certificate> read() throws IOException, GeneralSecurityException;
     }
 
-    private final String name;
-    private final Loader loader;
-    private Optional<X509ExtendedTrustManager> manager = Optional.empty();
-    private Optional<String> defect = Optional.empty();
-
-    private CaSource(String name, Loader loader) {
-        this.name = name;
-        this.loader = loader;
-    }
-
-    /** In the order in which they are asked. A trust store given to Java replaces the system's. */
-    static List<CaSource> all(Egress egress) {
-        List<CaSource> all = new ArrayList<>();
-        all.add(new CaSource("Java's trust store", () -> CaBundle.managerOf(null)));
+    /** A trust store given to Java replaces the system's. */
+    static MachineCas read(Egress egress) {
+        var cas = new MachineCas(new HashSet<>(), new ArrayList<>());
+        cas.add("Java's trust store", () -> List.of(CaBundle.managerOf(null).getAcceptedIssuers()));
         for (String variable : VARIABLES) {
             String value = egress.variable(variable);
-            if (!value.isEmpty()) {
-                List<String> paths =
-                        variable.endsWith("_DIR") ? List.of(value.split(File.pathSeparator, -1)) : List.of(value);
-                paths.stream()
-                        .filter(path -> !path.isEmpty())
-                        .forEach(path -> all.add(new CaSource(variable, () -> CaBundle.trusting(named(path)))));
+            for (String path : variable.endsWith("_DIR") ? value.split(File.pathSeparator, -1) : new String[] {value}) {
+                if (!path.isEmpty()) {
+                    cas.add(variable, () -> named(path));
+                }
             }
         }
         if (System.getProperty("javax.net.ssl.trustStore") == null) {
-            all.add(new CaSource("the system's trust store", () -> CaBundle.trusting(system())));
+            cas.add("the system's trust store", MachineCas::system);
         }
-        return all;
+        return cas;
     }
 
-    /** Empty if it has no CA, or a {@link #defect}. */
-    synchronized Optional<X509ExtendedTrustManager> manager() {
-        if (manager.isEmpty()) {
-            try {
-                manager = Optional.of(loader.load());
-                defect = Optional.empty();
-            } catch (IOException | GeneralSecurityException | InvalidPathException e) {
-                String why = e instanceof NoSuchFileException
-                        ? " does not exist"
-                        : e instanceof AccessDeniedException ? " may not be read" : "";
-                defect = Optional.of(name + " is unusable: " + e.getMessage() + why);
-            }
+    private void add(String name, Source source) {
+        try {
+            authorities.addAll(source.read());
+        } catch (IOException | GeneralSecurityException | InvalidPathException e) {
+            String why = e instanceof NoSuchFileException
+                    ? " does not exist"
+                    : e instanceof AccessDeniedException ? " may not be read" : "";
+            defects.add(name + " is unusable: " + e.getMessage() + why);
         }
-        return manager.filter(loaded -> loaded.getAcceptedIssuers().length > 0);
-    }
-
-    synchronized Optional<String> defect() {
-        return defect;
     }
 
     /** In a folder only the hashed names count, as for OpenSSL: it may hold other certificates, which are not trusted. */
@@ -98,7 +81,7 @@ final class CaSource {
         }
         Set<Certificate> found = new HashSet<>();
         try (Stream<Path> files = Files.list(path)) {
-            for (Path file : files.filter(CaSource::isHashed).toList()) {
+            for (Path file : files.filter(MachineCas::isHashed).toList()) {
                 found.addAll(CaBundle.read(file));
             }
         }
