@@ -5,6 +5,7 @@ number that it returns. Workloads return elapsed seconds.
 """
 
 import ctypes
+import itertools
 import json
 import logging
 import random
