@@ -5,18 +5,14 @@ import static computer.autonet.api.AutonetException.guard;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.dataset.LearningTask;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.folder.EarlierRefit;
 import computer.autonet.ml.folder.MergedFolder;
-import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.language.LanguageModels;
-import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.port.language.GeneratedText;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.service.predict.MemoryFiles;
-import computer.autonet.service.predict.Predictor;
 import computer.autonet.service.predict.SharedModel;
 import computer.autonet.support.ProgressScope;
 import java.nio.file.Path;
@@ -40,21 +36,17 @@ public final class Model implements AutoCloseable {
     private final String hash;
     private final LearningTask task;
     private final List<String> classes;
-    private final boolean narrowIntervals;
-
-    /** @param folder empty for a language model that was loaded by name */
-    private Model(SavedModel saved, Optional<Path> folder) {
-        Optional<ModelStatistics> statistics = folder.flatMap(source -> ModelStatistics.read(source, saved));
-        shared = new SharedModel(saved, statistics);
+    
+    private Model(SharedModel shared) {
+        this.shared = shared;
+        SavedModel saved = shared.saved();
         manifest = saved.manifest();
         hash = saved.id().toString();
         task = Preprocessing.from(saved.preprocessing()).task();
         classes = task == LearningTask.GENERATION
                 ? List.of()
                 : List.copyOf(ModelFiles.installed().labels(manifest, saved.preprocessing()));
-        narrowIntervals = task.isRegression()
-                && statistics.isPresent()
-                && folder.filter(EarlierRefit::isRecordedIn).isPresent();
+        
     }
 
     /**
@@ -62,7 +54,7 @@ public final class Model implements AutoCloseable {
      * 128 MiB are read on first use, so their folder must stay.
      */
     public static Model load(Path folder) {
-        return guard(() -> new Model(ModelFolder.read(folder), Optional.of(folder)));
+        return guard(() -> new Model(SharedModel.read(folder)));
     }
 
     /** Like {@link #load}, but also takes a Hugging Face language model: its folder, or OWNER/NAME to download it. */
@@ -73,8 +65,7 @@ public final class Model implements AutoCloseable {
     /** Also admits a model that fits in memory only with {@link PredictOptions#quantize}. Pass the same options to {@link #generate}. */
     public static Model loadLanguageModel(String nameOrFolder, PredictOptions options, Consumer<Progress> progress) {
         try (var scope = phases(progress)) {
-            return guard(() -> new Model(
-                    LanguageModels.load(nameOrFolder, options.quantization(), lines(progress)), Optional.empty()));
+            return guard(() -> new Model(new SharedModel(LanguageModels.load(nameOrFolder, options.quantization(), lines(progress)), Optional.empty())));
         }
     }
 
@@ -133,21 +124,14 @@ public final class Model implements AutoCloseable {
      */
     public void predict(Path input, PredictOptions options, Consumer<Progress> progress, Consumer<Prediction> results) {
         guard(Executors.callable(() -> {
-            ModelFiles.InputFile file = options.file(input);
-            Predictor.requireKeepable(file.keep(), readsImages());
-            boolean narrow = narrowIntervals && options.details().interval().isPresent();
-            if (narrow) {
-                lines(progress).accept(EarlierRefit.WARNING);
-            }
             try (var scope = phases(progress)) {
                 shared.predict(
                         options.computeEngine(),
                         options.quantization(),
-                        file,
+                        options.file(input),
                         options.details(),
                         lines(progress),
-                        result -> results.accept(new Prediction(
-                                narrow ? result.andWarning(EarlierRefit.ROW_WARNING) : result, task, classes)));
+                        result -> results.accept(new Prediction(result, task, classes)));
             }
         }));
     }

@@ -5,7 +5,10 @@ import computer.autonet.cli.project.ModelCommands;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.service.batch.FileInference;
+import computer.autonet.service.predict.PredictionOutput;
 import computer.autonet.service.predict.RemoteModel;
+import computer.autonet.service.predict.RowDetails;
 import computer.autonet.service.predict.Samples;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
@@ -108,12 +111,15 @@ public class InferCommand implements Callable<Integer> {
 
     private void predict(RemoteModel remote, Report report) {
         ModelDefinition definition = RemoteModel.definition(remote.model());
+        PredictionOutput destination = options.output(output.json());
         if (definition instanceof ModelManifest manifest) {
-            options.run(remote.predictor(manifest), Path.of(input), report, output);
+            PredictionOutput.Delivered delivered = FileInference.stream(
+                    remote.predictor(manifest), RowDetails.NONE, options.file(Path.of(input)), destination, output::progress);
+            output.print(PredictionReports.add(report, delivered, destination), destination.out());
         } else {
             Samples samples = readBuiltIn((ModelSpec) definition);
             output.print(
-                    PredictionReports.add(report, samples, remote.predict(samples), options.output(output.json())));
+                    PredictionReports.add(report, samples, remote.predict(samples), destination));
         }
     }
 

@@ -1,13 +1,7 @@
 package computer.autonet.cli.infer;
 
-import computer.autonet.api.report.PredictionReports;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.service.predict.PredictionOutput;
-import computer.autonet.service.predict.PredictionOutput.ResultSource;
-import computer.autonet.service.predict.PredictionOutput.Shape;
-import computer.autonet.service.predict.Predictor;
-import computer.autonet.terminal.output.OutputOptions;
-import computer.autonet.terminal.output.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,19 +97,5 @@ public final class PredictionOptions {
         return new PredictionOutput(Optional.ofNullable(out), probabilities, json, false);
     }
 
-    public void run(Predictor model, Path input, Report report, OutputOptions output) {
-        run(
-                Shape.of(model),
-                (progress, results) -> model.predict(file(input), progress, results),
-                input,
-                report,
-                output);
-    }
-
-    /** Predicts every input, adds the results to {@code report} and prints it. */
-    public void run(Shape model, ResultSource source, Path input, Report report, OutputOptions output) {
-        PredictionOutput destination = output(output.json());
-        PredictionOutput.Delivered delivered = destination.deliver(model, file(input), output::progress, source);
-        output.print(PredictionReports.add(report, delivered, destination), destination.out());
-    }
+    
 }

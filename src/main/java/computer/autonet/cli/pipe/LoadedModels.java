@@ -4,6 +4,7 @@ import computer.autonet.api.Model;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.prediction.ModelStatistics;
+import computer.autonet.service.predict.SharedModel;
 import computer.autonet.terminal.CliException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the most recently used models loaded. A model is identified by its config, which has the hashes of all its files. */
@@ -24,15 +26,17 @@ final class LoadedModels {
     }
 
     /** The folder counts too, because large weights are read from it on first use. Training again may change only the statistics. */
-    private record Key(String folder, Hash config, long statisticsWritten) {}
+    private record Key(String folder, Hash config, long statisticsWritten, Class<?> type) {}
 
     private static final class Entry {
-        final Model model;
+        final Object model;
+ final Runnable close;
         final long bytes;
         int users;
 
-        Entry(Model model, long bytes) {
-            this.model = model;
+        Entry(Object model, Runnable close, long bytes) {
+ this.model = model;
+ this.close = close;
             this.bytes = bytes;
         }
     }
@@ -45,19 +49,32 @@ final class LoadedModels {
         this.maxBytes = maxBytes;
     }
 
+    /** For a prompt. */
     void use(Path folder, Fetch fetch, Consumer<Model> work) throws InterruptedException {
-        var key = new Key(folder.toString(), ModelFolder.configHash(folder), statisticsWritten(folder));
+        use(folder, fetch, Model.class, Model::load, Model::close, work);
+    }
+
+    /** For a file of inputs. */
+    void usePredictor(Path folder, Fetch fetch, Consumer<SharedModel> work) throws InterruptedException {
+        use(folder, fetch, SharedModel.class, SharedModel::read, SharedModel::close, work);
+    }
+
+    private <T> void use(
+            Path folder, Fetch fetch, Class<T> type, Function<Path, T> load, Consumer<T> close, Consumer<T> work)
+            throws InterruptedException {
+        var key = new Key(folder.toString(), ModelFolder.configHash(folder), statisticsWritten(folder), type);
         Entry entry = find(key);
         if (entry == null) {
             fetch.run();
-            var loaded = new Entry(Model.load(folder), ModelFolder.weightBytes(folder));
+            T model = load.apply(folder);
+ var loaded = new Entry(model, () -> close.accept(model), ModelFolder.weightBytes(folder));
             if (!ModelFolder.configHash(folder).equals(key.config())) {
                 throw CliException.users("MODEL_CHANGED", folder + " now holds another model", "load it again");
             }
             entry = add(key, loaded);
         }
         try {
-            work.accept(entry.model);
+            work.accept(type.cast(entry.model));
         } finally {
             release(entry);
         }
@@ -106,7 +123,7 @@ final class LoadedModels {
             if (entry.users == 0) {
                 oldest.remove();
                 bytes -= entry.bytes;
-                entry.model.close();
+                entry.close.run();
             }
         }
     }

@@ -1,9 +1,7 @@
 package computer.autonet.cli.pipe;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
-import computer.autonet.api.Prediction;
 import computer.autonet.api.Progress;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.audit.VerifyCommand;
@@ -12,6 +10,8 @@ import computer.autonet.cli.project.ProjectCommands;
 import computer.autonet.cli.train.ModelVerifyFlags;
 import computer.autonet.cli.train.PredictCommand;
 import computer.autonet.cli.train.TrainCommand;
+import computer.autonet.service.predict.Predictor;
+import computer.autonet.service.predict.SharedModel;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.support.ProgressScope;
 import computer.autonet.terminal.KeystoreOptions;
@@ -20,12 +20,10 @@ import java.io.PrintWriter;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import java.util.function.ToIntBiFunction;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -108,61 +106,30 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
         PredictOptions options = command.options();
         Path folder = command.folder();
         boolean onDisk = folder.getFileSystem().equals(FileSystems.getDefault());
+        LoadedModels.Fetch fetch = onDisk ? () -> {} : call::fetchModel;
         if (request.path("outputs").asBoolean()) {
             command.requirePlainOutputs();
-        } else if (onDisk && command.isJob()) {
+            models.usePredictor(folder, fetch, model -> printOutputs(command, model, out));
+        } else if (!command.hasInput()) {
+            models.use(folder, fetch, model -> command.generate(model, options));
+        } else if (onDisk && command.needsJob()) {
             models.makeRoomForTraining();
             command.call();
-            return;
+        } else {
+            models.usePredictor(folder, fetch, command::predict);
         }
-        LoadedModels.Fetch fetch = onDisk ? () -> {} : call::fetchModel;
-        models.use(folder, fetch, model -> {
-            if (request.path("outputs").asBoolean()) {
-                printOutputs(
-                        model,
-                        command.input().orElseThrow(),
-                        options,
-                        command.detailedRows(model).orElseGet(() -> vectors(model)),
-                        out);
-            } else {
-                command.print(model, options);
-            }
-        });
-    }
-
-    private static Function<Prediction, String> vectors(Model model) {
-        return switch (model.task()) {
-            case "classification" -> row -> Arrays.toString(row.probabilities());
-            case "regression" -> row -> "[" + row.value() + "]";
-            default -> row -> Arrays.toString(row.embedding());
-        };
     }
 
     /** Streams each input's vector or row. The command's own result is held in memory, and so has a limit. */
-    private void printOutputs(
-            Model model, Path input, PredictOptions options, Function<Prediction, String> json, PrintWriter out) {
+    private static void printOutputs(PredictCommand command, SharedModel model, PrintWriter out) {
         Set<String> warnings = new LinkedHashSet<>();
         List<String> rowWarnings = new ArrayList<>();
         var started = new AtomicBoolean();
         out.print("{\"outputs\":[");
-        model.predict(
-                input,
-                options,
-                event -> {
-                    if (event instanceof Progress.Warning warning) {
-                        warnings.add(warning.message());
-                    } else if (event instanceof Progress.Note note) {
-                        warnings.add(note.message());
-                    } else if (event instanceof Progress.Status) {
-                        call.report(event);
-                    }
-                },
-                row -> {
-                    out.append(started.getAndSet(true) ? "," : "").append(json.apply(row));
-                    if (row.inputHasWarnings()) {
-                        rowWarnings.add(row.warning().orElse("").intern());
-                    }
-                });
+        command.streamOutputs(model, line -> Predictor.warning(line).ifPresent(warnings::add), (row, json) -> {
+            out.append(started.getAndSet(true) ? "," : "").append(json);
+            row.warning().ifPresent(text -> rowWarnings.add(text.intern()));
+        });
         out.print("],\"warnings\":" + JsonMappers.JSON.valueToTree(warnings));
         out.print(rowWarnings.isEmpty() ? "}" : ",\"rowWarnings\":" + JsonMappers.JSON.valueToTree(rowWarnings) + "}");
     }

@@ -1,14 +1,10 @@
 package computer.autonet.cli.train;
 
-import computer.autonet.api.Model;
-import computer.autonet.api.PredictOptions;
-import computer.autonet.api.Prediction;
-import computer.autonet.port.training.PredictionDetails;
-import computer.autonet.port.training.TagSets;
+import computer.autonet.ml.prediction.DecisionThreshold;
+import computer.autonet.ml.prediction.DetailRequest;
 import computer.autonet.service.predict.PredictionOutput;
-import computer.autonet.service.predict.Predictor;
 import computer.autonet.support.UserError;
-import java.util.List;
+import computer.autonet.terminal.output.Report;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -35,21 +31,17 @@ final class DetailFlags {
     @Nullable
     String threshold;
 
-    boolean anyGiven() {
-        return explain || interval != null || threshold != null;
+    DetailRequest request() {
+        return new DetailRequest(
+                explain, Optional.ofNullable(interval), Optional.ofNullable(threshold).map(DetailFlags::parse));
     }
 
-    PredictOptions addTo(PredictOptions others) {
-        PredictOptions options = (interval == null ? others : others.interval(interval)).explain(explain);
-        if (threshold == null) {
-            return options;
-        }
+    private static DecisionThreshold parse(String threshold) {
         int equals = threshold.lastIndexOf('=');
         try {
-            double probability = Double.parseDouble(threshold.substring(equals + 1));
-            return equals < 0
-                    ? options.threshold(probability)
-                    : options.threshold(threshold.substring(0, equals), probability);
+            return new DecisionThreshold(
+                    equals < 0 ? Optional.empty() : Optional.of(threshold.substring(0, equals)),
+                    Double.parseDouble(threshold.substring(equals + 1)));
         } catch (NumberFormatException e) {
             throw new UserError(
                     "OPTIONS_INVALID",
@@ -59,41 +51,11 @@ final class DetailFlags {
         }
     }
 
-    /** The threshold with the class that it applies to. */
-    Optional<String> describeThreshold(Model model) {
-        boolean twoClasses =
-                model.task().equals("classification") && model.classes().size() == 2;
-        return Optional.ofNullable(threshold)
-                .map(given ->
-                        twoClasses && !given.contains("=") ? model.classes().get(1) + "=" + given : given);
-    }
-
-    /** A prediction in the form that {@code infer} also prints. */
-    Predictor.Result row(PredictionOutput.Shape shape, Prediction each) {
-        Predictor.Result answer = answer(shape, each);
-        return each.inputHasWarnings() ? answer.withWarning(each.warning().orElse("")) : answer;
-    }
-
-    private Predictor.Result answer(PredictionOutput.Shape shape, Prediction each) {
-        if (shape.embeddings()) {
-            return new Predictor.Result(each.origin(), "", each.kept(), each.embedding(), Optional.empty());
-        }
-        var details = new PredictionDetails(
-                Optional.ofNullable(threshold).map(given -> shape.tags() ? each.tags() : List.of(each.label())),
-                Optional.ofNullable(interval).map(given -> new PredictionDetails.Bounds(each.low(), each.high())),
-                each.explanations().stream()
-                        .map(score ->
-                                new PredictionDetails.Contributions(score.label(), score.base(), score.contributions()))
-                        .toList());
-        if (shape.labels().isEmpty()) {
-            var value = new Predictor.Value(each.value(), each.trueValue(), each.residual());
-            return new Predictor.Result(each.origin(), "", each.kept(), new float[0], Optional.of(value)).with(details);
-        }
-        Optional<String> truth = shape.tags()
-                ? each.trueTags().map(tags -> tags.isEmpty() ? TagSets.NONE : String.join(TagSets.SEPARATOR, tags))
-                : each.trueLabel();
-        return new Predictor.Result(
-                        each.origin(), truth.orElse(""), each.kept(), each.probabilities(), Optional.empty())
-                .with(details);
+    /** Adds the interval, and the threshold with the class that it applies to. */
+    Report addTo(Report report, PredictionOutput.Shape model) {
+        boolean twoClasses = !model.tags() && model.labels().size() == 2;
+        return report.with("interval", Optional.ofNullable(interval))
+                .with("threshold", Optional.ofNullable(threshold)
+                        .map(given -> twoClasses && !given.contains("=") ? model.labels().get(1) + "=" + given : given));
     }
 }

@@ -2,26 +2,24 @@ package computer.autonet.cli.train;
 
 import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
-import computer.autonet.api.Prediction;
 import computer.autonet.api.Progress;
 import computer.autonet.api.report.JobReports;
 import computer.autonet.api.report.PredictionReports;
-import computer.autonet.base.Hash;
 import computer.autonet.cli.infer.EncoderFlags;
 import computer.autonet.cli.infer.PredictionOptions;
 import computer.autonet.cli.market.CacheFlags;
-import computer.autonet.ml.folder.ModelFolder;
+import computer.autonet.ml.prediction.DetailRequest;
 import computer.autonet.ml.training.ComputeEngine;
-import computer.autonet.port.training.ExampleSchema;
-import computer.autonet.port.training.ModelFiles;
-import computer.autonet.port.training.ModelManifest;
-import computer.autonet.service.batch.CacheSettings;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.service.batch.FileInference;
 import computer.autonet.service.batch.FileRequest;
 import computer.autonet.service.batch.JobModel;
+import computer.autonet.service.batch.JobOutput;
 import computer.autonet.service.batch.JobResult;
 import computer.autonet.service.predict.PredictionOutput;
 import computer.autonet.service.predict.PredictionTable;
+import computer.autonet.service.predict.Predictor;
+import computer.autonet.service.predict.SharedModel;
 import computer.autonet.support.Activity;
 import computer.autonet.support.Cores;
 import computer.autonet.support.ProgressScope;
@@ -29,10 +27,12 @@ import computer.autonet.support.UserError;
 import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.output.Report;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -97,53 +97,93 @@ public final class PredictCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         PredictOptions options = options();
-        if (input != null && isJob()) {
-            boolean trained = !needsJob();
-            if (trained) {
-                prompting.refuseSampling(output.command);
+        if (input == null) {
+            try (Model model = Model.loadLanguageModel(folder.toString(), options, shown(output::progress))) {
+                generate(model, options);
             }
-            runInPieces(input, trained);
-            return 0;
-        }
-        try (Model model = input == null
-                ? Model.loadLanguageModel(folder.toString(), options, shown(output::progress))
-                : Model.load(folder)) {
-            print(model, options);
+        } else if (JobModel.namesBase(folder)) {
+            predictWithBase();
+        } else {
+            try (SharedModel model = SharedModel.read(folder)) {
+                predict(model);
+            }
         }
         return 0;
     }
 
-    /** Whether the input runs as a batch job, which loads the model itself. */
-    public boolean isJob() {
-        return input != null && (needsJob() || gainsFromJob());
-    }
-
-    private boolean needsJob() {
-        return prompting.runsInPieces(folder) || encoder.anyGiven();
-    }
-
-    /**
-     * BATCH-13: whether a trained model is slow enough that a killed run should continue. A job first copies its inputs to the
-     * temporary folder, which images may fill, so they need a flag of the cache.
-     */
-    private boolean gainsFromJob() {
-        CacheSettings settings = cache.settings();
-        if (prediction.output(false).out().isEmpty()
-                || details.anyGiven()
-                || engine != ComputeEngine.CPU
-                || !settings.isEnabled()
-                || !Files.exists(folder)) {
-            return false;
+    /** Checks the flags, and returns those for a prompt. */
+    public PredictOptions options() {
+        prompting.check(output.command, input != null);
+        PredictOptions options = prompting.options().engine(engine.name());
+        boolean plain = details.request().isEmpty();
+        if (input == null) {
+            new GivenFlags(output.command).onlyWith("INPUT", EncoderFlags.NAMES.toArray(String[]::new));
+            if (!plain) {
+                throw new UserError(
+                        "OPTIONS_INVALID",
+                        "--explain, --interval and --threshold do not apply to a prompt",
+                        "leave them out");
+            }
         }
-        return ModelFolder.manifest(folder)
-                .map(ModelManifest::schema)
-                .filter(schema -> !(schema.target() instanceof ExampleSchema.NextToken))
-                .filter(schema -> schema.input() instanceof ExampleSchema.Tokens
-                        || (schema.input() instanceof ExampleSchema.Pixels && !settings.equals(CacheSettings.DEFAULTS)))
-                .isPresent();
+        return options;
     }
 
-    /** Refuses the flags that a stream of a loaded model's outputs would ignore. */
+    /** The parameter MODEL. */
+    public Path folder() {
+        return folder;
+    }
+
+    /** Whether there is an INPUT, instead of a prompt. */
+    public boolean hasInput() {
+        return input != null;
+    }
+
+    /** Whether INPUT runs as a batch job that needs more than a loaded model's plain predictions. */
+    public boolean needsJob() {
+        return prompting.hasJobFlags() || encoder.anyGiven() || JobModel.namesBase(folder);
+    }
+
+    /** Prints a loaded model's answer to the prompt. */
+    public void generate(Model model, PredictOptions options) {
+        prompting.generate(model, options, output);
+    }
+
+    /** Runs a loaded model over INPUT, and prints the result. */
+    public void predict(SharedModel trained) {
+        FileRequest request = request();
+        JobModel model = JobModel.of(trained, prompting.settings.quantization(), Cores.DEFAULT_THREADS);
+        boolean plain = !model.generates() && !needsJob();
+        if (plain) {
+            prompting.refuseSampling(output.command);
+        }
+        JobResult result = new FileInference(model, request, output::progress)
+                .runHere(trained, engine, details.request(), cache.settings());
+        Report report = plain
+                ? new Report().with("model", model.id()).with("shape", model.definition().toString())
+                : JobReports.of(model);
+        if (result.output() instanceof JobOutput.Predictions predictions) {
+            details.addTo(report, predictions.delivered().model());
+        }
+        output.print(JobReports.add(report, result), request.output().out());
+    }
+
+    private void predictWithBase() {
+        FileInference.requirePlain(engine, details.request());
+        FileRequest request = request();
+        JobModel model = JobModel.local(
+                folder, prompting.settings.quantization(), request.use(), Cores.DEFAULT_THREADS, output::progress);
+        JobResult result = new FileInference(model, request, output::progress).runHere(cache.settings());
+        output.print(JobReports.of(result), request.output().out());
+    }
+
+    private FileRequest request() {
+        return prompting
+                .settings
+                .request(prediction, Objects.requireNonNull(input), output.json(), prompting.keepGoing, Optional.empty())
+                .withEncoder(encoder.settings());
+    }
+
+    /** Refuses the flags that {@link #streamOutputs} would ignore. */
     public void requirePlainOutputs() {
         if (encoder.anyGiven() || prompting.settings.fillsColumns()) {
             throw new UserError(
@@ -153,90 +193,27 @@ public final class PredictCommand implements Callable<Integer> {
         }
     }
 
-    /** The parameter MODEL. */
-    public Path folder() {
-        return folder;
+    /** Passes on each result for INPUT with its JSON: the model's output, or the row of {@code --json} if that says more. */
+    public void streamOutputs(
+            SharedModel trained, Consumer<String> progress, BiConsumer<Predictor.Result, String> results) {
+        Quantization quantization = prompting.settings.quantization();
+        DetailRequest wanted = details.request();
+        var shape = PredictionOutput.Shape.of(trained.predictor(engine, quantization));
+        var table = new PredictionTable(shape, false, false, note -> {});
+        Function<Predictor.Result, String> json = wanted.isEmpty() && !shape.tags()
+                ? PredictCommand::vector
+                : result -> PredictionReports.row(shape, table.addJson(result)).json();
+        trained.predict(
+                engine,
+                quantization,
+                prediction.file(Objects.requireNonNull(input)).withKeepGoing(prompting.keepGoing),
+                wanted,
+                progress,
+                result -> results.accept(result, json.apply(result)));
     }
 
-    /** The parameter INPUT; empty with a prompt. */
-    public Optional<Path> input() {
-        return Optional.ofNullable(input);
-    }
-
-    /** Checks the flags, and returns those that the library takes. */
-    public PredictOptions options() {
-        prompting.check(output.command, input != null);
-        PredictOptions options = prompting.options().engine(engine.name());
-        if (input == null) {
-            new GivenFlags(output.command).onlyWith("INPUT", EncoderFlags.NAMES.toArray(String[]::new));
-            if (details.anyGiven()) {
-                throw new UserError(
-                        "OPTIONS_INVALID",
-                        "--explain, --interval and --threshold do not apply to a prompt",
-                        "leave them out");
-            }
-            return options;
-        }
-        ModelFiles.InputFile file = prediction.file(input);
-        options = file.text().map(options::text).orElse(options);
-        options = file.decimalComma()
-                .map(comma -> comma ? "comma" : "point")
-                .map(options::decimal)
-                .orElse(options);
-        options = file.dateOrder().map(options::dateOrder).orElse(options);
-        options = file.encoding().map(options::encoding).orElse(options);
-        options = file.sheet().map(options::sheet).orElse(options);
-        return details.addTo(options)
-                .keepGoing(prompting.keepGoing)
-                .keep(file.keep().toArray(String[]::new));
-    }
-
-    /** Runs a loaded model, and prints the command's result. */
-    public void print(Model model, PredictOptions options) {
-        Path file = input;
-        if (file == null) {
-            prompting.generate(model, options, output);
-            return;
-        }
-        if (model.task().equals("generation") || needsJob()) {
-            runInPieces(file, false);
-            return;
-        }
-        prompting.refuseSampling(output.command);
-        PredictionOutput.Shape shape = shape(model);
-        prediction.run(
-                shape,
-                (progress, results) ->
-                        model.predict(file, options, shown(progress), each -> results.accept(details.row(shape, each))),
-                file,
-                new Report()
-                        .with("model", Hash.ofHex(model.hash()))
-                        .with("shape", model.toString())
-                        .with("interval", Optional.ofNullable(details.interval))
-                        .with("threshold", details.describeThreshold(model)),
-                output);
-    }
-
-    /** Runs a file as {@code infer} does at a market. */
-    private void runInPieces(Path file, boolean withShape) {
-        if (details.anyGiven() || engine != ComputeEngine.CPU) {
-            throw new UserError(
-                    "OPTIONS_INVALID",
-                    "--explain, --interval, --threshold and --engine do not apply to prompts, pretrained encoders, --embed or --keep-going",
-                    "leave them out");
-        }
-        FileRequest request = prompting
-                .settings
-                .request(prediction, file, output.json(), prompting.keepGoing, Optional.empty())
-                .withEncoder(encoder.settings());
-        JobModel model = JobModel.local(
-                folder, prompting.settings.quantization(), request.use(), Cores.DEFAULT_THREADS, output::progress);
-        JobResult result = new FileInference(model, request, output::progress).runHere(cache.settings());
-        Report report = withShape
-                ? JobReports.add(
-                        JobReports.of(model).with("shape", model.definition().toString()), result)
-                : JobReports.of(result);
-        output.print(report, request.output().out());
+    private static String vector(Predictor.Result result) {
+        return result.value().map(value -> "[" + value.predicted() + "]").orElseGet(() -> Arrays.toString(result.output()));
     }
 
     /** A status goes to the command's display of phases, and any other event to {@code lines}. */
@@ -249,24 +226,5 @@ public final class PredictCommand implements Callable<Integer> {
                 lines.accept(event.text());
             }
         };
-    }
-
-    /** Turns predictions into the rows of {@code --json}; empty if those say no more than the model's output. */
-    public Optional<Function<Prediction, String>> detailedRows(Model model) {
-        PredictionOutput.Shape shape = shape(model);
-        if (!details.anyGiven() && !shape.tags()) {
-            return Optional.empty();
-        }
-        var table = new PredictionTable(shape, false, false, note -> {});
-        return Optional.of(each -> PredictionReports.row(shape, table.addJson(details.row(shape, each)))
-                .json());
-    }
-
-    private static PredictionOutput.Shape shape(Model model) {
-        return new PredictionOutput.Shape(
-                model.classes(),
-                model.task().equals("embedding"),
-                model.readsImages(),
-                model.task().equals("tags"));
     }
 }

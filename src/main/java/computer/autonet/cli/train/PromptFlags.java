@@ -6,13 +6,11 @@ import computer.autonet.api.PredictOptions;
 import computer.autonet.base.Hash;
 import computer.autonet.base.TerminalText;
 import computer.autonet.cli.infer.TextFlags;
-import computer.autonet.service.batch.JobModel;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.Topic;
 import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.output.Report;
-import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,9 +62,9 @@ final class PromptFlags {
         return settings.options();
     }
 
-    /** Whether a file runs in pieces, as at a market, as far as that is known without loading the model. */
-    boolean runsInPieces(Path model) {
-        return keepGoing || settings.embeds() || settings.fillsColumns() || JobModel.namesBase(model);
+    /** Whether a flag is given that only a batch job has. */
+    boolean hasJobFlags() {
+        return keepGoing || settings.embeds() || settings.fillsColumns();
     }
 
     /** For a model that does not generate. */

@@ -20,4 +20,8 @@ public record DetailRequest(boolean explain, Optional<Double> interval, Optional
                             + IntervalCalibration.MAX_PERCENT + ", such as 90");
         }
     }
+
+    public boolean isEmpty() {
+        return !explain && interval.isEmpty() && threshold.isEmpty();
+    }
 }

@@ -1,7 +1,7 @@
 package computer.autonet.ml.prediction;
 
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.port.training.InputBatch;
+import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.PredictionDetails;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.support.UserError;
@@ -47,16 +47,16 @@ public final class PredictionAnnotator {
         }
 
         /** Passes on each row's details with its index in the batch, in order. */
-        public void add(InputBatch batch, float[][] outputs, ObjIntConsumer<PredictionDetails> results) {
+        public void add(EncodedExamples inputs, float[][] outputs, ObjIntConsumer<PredictionDetails> results) {
             ObjIntConsumer<List<PredictionDetails.Contributions>> complete = (explanations, row) -> results.accept(
                     new PredictionDetails(
                             decision.map(rule -> rule.apply(outputs[row])),
                             margins.map(level ->
-                                    calibration().bounds(level, batch.inputs(), row, outputs[row][0], preprocessing)),
+                                    calibration().bounds(level, inputs, row, outputs[row][0], preprocessing)),
                             explanations),
                     row);
             if (explainer.isPresent()) {
-                explainer.get().explain(batch.inputs(), complete);
+                explainer.get().explain(inputs, complete);
             } else {
                 IntStream.range(0, outputs.length).forEach(row -> complete.accept(List.of(), row));
             }

@@ -9,8 +9,15 @@ import computer.autonet.engine.batch.RowFailedException;
 import computer.autonet.engine.batch.RowPlan;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
+import computer.autonet.ml.prediction.DetailRequest;
+import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelFiles;
+import computer.autonet.service.predict.PredictionOutput;
+import computer.autonet.service.predict.Predictor;
+import computer.autonet.service.predict.RowDetails;
+import computer.autonet.service.predict.SharedModel;
 import computer.autonet.support.Notice;
 import computer.autonet.support.Plural;
 import computer.autonet.support.ProgressMeter;
@@ -59,9 +66,73 @@ public final class FileInference {
                 .ifPresent(notice -> warnings.add(notice.message()));
     }
 
-    /** Computes the rows in pieces, as a market does. A run that is killed continues from the cache. */
-    public JobResult runHere(CacheSettings settings) {
+    /**
+     * Runs a trained model, of which this job's is {@link JobModel#of(SharedModel, Quantization, int)}. Its rows stream through it, unless
+     * they have to wait on disk: for the columns of failed rows, or for the cache.
+     */
+    public JobResult runHere(SharedModel trained, ComputeEngine engine, DetailRequest wanted, CacheSettings cache) {
         FileTask task = request.task(model, this::note);
+        if (!(task instanceof PredictionTask predictions)) {
+            requirePlain(engine, wanted);
+            return runInPieces(task, cache);
+        }
+        RowDetails details = trained.details(wanted);
+        if (request.keepGoing() || (engine == ComputeEngine.CPU && keepsAnswers(cache))) {
+            FileRequest.refuseIf(engine != ComputeEngine.CPU, "--engine does not apply to --keep-going", "leave out one");
+            predictions.addDetails(details);
+            return runInPieces(task, cache);
+        }
+        PredictionOutput.Delivered delivered = stream(
+                trained.predictor(engine, model.quantization()), details, request.input(), request.output(), progress);
+        return new JobResult(
+                model,
+                request.output(),
+                new JobOutput.Predictions(delivered, 0),
+                InputFindings.NONE,
+                RowReuse.NONE,
+                Optional.empty());
+    }
+
+    /** Refuses what only a trained model's predictions offer. */
+    public static void requirePlain(ComputeEngine engine, DetailRequest wanted) {
+        FileRequest.refuseIf(
+                !wanted.isEmpty() || engine != ComputeEngine.CPU,
+                "--explain, --interval, --threshold and --engine do not apply to prompts, pretrained encoders or --embed",
+                "leave them out");
+    }
+
+    /**
+     * BATCH-13: whether the model is slow enough that a killed run should continue. The inputs are first copied to the temporary
+     * folder, which images may fill, so they need a flag of the cache.
+     */
+    private boolean keepsAnswers(CacheSettings cache) {
+        ExampleSchema.Input input = model.definition().schema().input();
+        return request.output().out().isPresent()
+                && cache.isEnabled()
+                && (input instanceof ExampleSchema.Tokens
+                        || (input instanceof ExampleSchema.Pixels && !cache.equals(CacheSettings.DEFAULTS)));
+    }
+
+    /** Predicts and delivers each batch as it is read, on this machine or at a gateway. */
+    public static PredictionOutput.Delivered stream(
+            Predictor model,
+            RowDetails details,
+            ModelFiles.InputFile input,
+            PredictionOutput output,
+            Consumer<String> progress) {
+        return output.deliver(
+                PredictionOutput.Shape.of(model),
+                input,
+                progress,
+                (notes, results) -> details.predict(model, input, notes, results));
+    }
+
+    /** Computes the rows in pieces, as a market does. A run that is killed continues from the cache. */
+    public JobResult runHere(CacheSettings cache) {
+        return runInPieces(request.task(model, this::note), cache);
+    }
+
+    private JobResult runInPieces(FileTask task, CacheSettings settings) {
         try (var rows = new RowSpool();
                 var lines = new InputLines()) {
             InputCounts counts = read(task, rows, lines);

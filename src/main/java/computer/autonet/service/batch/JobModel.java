@@ -11,7 +11,6 @@ import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.inference.ModelLoader;
-import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
@@ -26,6 +25,7 @@ import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingColumns;
 import computer.autonet.protocol.market.SoldFunction;
+import computer.autonet.service.predict.SharedModel;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
@@ -75,8 +75,12 @@ public record JobModel(
         if (namesBase(source)) {
             return of(base(source, quantization, use, progress), false, 0, threads);
         }
-        SavedModel stored = ModelFolder.read(source);
-        SavedModel saved = quantization.apply(stored);
+        return of(SharedModel.read(source), quantization, threads);
+    }
+
+    /** A trained model that is loaded already. */
+    public static JobModel of(SharedModel trained, Quantization quantization, int threads) {
+        SavedModel saved = quantization.apply(trained.saved());
         return new JobModel(
                 saved.manifest(),
                 saved.id().hash(),
@@ -86,7 +90,7 @@ public record JobModel(
                 true,
                 saved::preprocessing,
                 () -> ModelLoader.cpu(threads).sold(saved),
-                ModelStatistics.columnsOf(source, stored));
+                trained.training());
     }
 
     /** A name that the Hub cannot supply may be a mistyped folder, and fails with that code. */
@@ -165,7 +169,7 @@ public record JobModel(
         }
     }
 
-    boolean generates() {
+    public boolean generates() {
         return definition.schema().target() instanceof ExampleSchema.NextToken;
     }
 

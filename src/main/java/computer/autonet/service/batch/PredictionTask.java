@@ -16,15 +16,17 @@ import computer.autonet.service.predict.PredictionTable;
 import computer.autonet.service.predict.Predictor;
 import computer.autonet.service.predict.PrintLimits;
 import computer.autonet.service.predict.RemoteModel;
+import computer.autonet.service.predict.RowDetails;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Predicts the rows of a table, or images, with the reader and the writer of {@code predict}. Labels stay on this machine. */
+/** Predicts the rows of a table, or images. Labels stay on this machine. */
 final class PredictionTask implements FileTask {
     private final JobModel model;
     private final FileRequest request;
@@ -34,6 +36,9 @@ final class PredictionTask implements FileTask {
 
     /** Any of the inputs, for their schema. */
     private @Nullable EncodedExamples examples;
+
+    private @Nullable RowSpool spooled;
+    private RowDetails details = RowDetails.NONE;
 
     PredictionTask(JobModel model, FileRequest request, Consumer<String> progress) {
         this.model = model;
@@ -46,6 +51,11 @@ final class PredictionTask implements FileTask {
         shape = PredictionOutput.Shape.of(reader);
     }
 
+    /** Call it before {@link #read}. */
+    void addDetails(RowDetails wanted) {
+        details = wanted;
+    }
+
     @Override
     public PieceFormat format() {
         return ModelFormats.predictions(model.definition(), model.takesPieces());
@@ -54,7 +64,9 @@ final class PredictionTask implements FileTask {
     @Override
     public void read(RowSpool rows, InputLines lines) {
         request.output().requireApplicable(shape, request.input().keep());
-        var limits = new PrintLimits(request.output().json(), request.output().probabilities());
+        details.warn(progress);
+ spooled = rows;
+ var limits = new PrintLimits(request.output().json(), request.output().probabilities());
         Consumer<InputLines.Line> add = line -> {
             if (request.output().out().isEmpty()) {
                 limits.add(line.kept(), shape.labels().size());
@@ -97,7 +109,7 @@ final class PredictionTask implements FileTask {
     @Override
     public JobOutput write(InputLines lines, Supplier<Iterator<RowResult>> results) {
         PredictionOutput.Delivered delivered = request.output()
-                .deliver(shape, request.input(), progress, (recording, sink) -> join(lines, results.get(), sink));
+                .deliver(shape, request.input(), progress, (recording, sink) -> joinWithDetails(lines, results.get(), sink));
         return new JobOutput.Predictions(delivered, lines.failed());
     }
 
@@ -106,10 +118,20 @@ final class PredictionTask implements FileTask {
         PredictionOutput output = request.output();
         var table = new PredictionCsv(
                 new PredictionTable(shape, output.probabilities() || output.json(), output.errors(), note -> {}));
-        join(lines, results, result -> csv.accept(table.add(result)));
+        join(lines, results, (line, result) -> csv.accept(table.add(result)));
     }
 
-    private void join(InputLines lines, Iterator<RowResult> results, Consumer<Predictor.Result> sink) {
+    private void joinWithDetails(InputLines lines, Iterator<RowResult> results, Consumer<Predictor.Result> sink) {
+        if (details.isEmpty() || examples == null) {
+            join(lines, results, (line, result) -> sink.accept(result));
+            return;
+        }
+        var detailed = new DetailedRows(details, Objects.requireNonNull(spooled), examples, sink);
+        join(lines, results, detailed);
+        detailed.flush();
+    }
+
+    private void join(InputLines lines, Iterator<RowResult> results, BiConsumer<InputLines.Line, Predictor.Result> sink) {
         Function<Float, Number> values = reader.values();
         var vectors = new VectorResults(results);
         int width = Math.max(vectors.width(), ModelFormats.outputs(model.definition()));
@@ -126,7 +148,7 @@ final class PredictionTask implements FileTask {
                 result = Predictor.Result.of(
                         batch, 0, PieceRows.floats(outputs.get(0)).orElseThrow(), values);
             }
-            sink.accept(lines.hasWarnings() ? result.withWarning(line.warning()) : result);
+            sink.accept(line, lines.hasWarnings() ? result.withWarning(line.warning()) : result);
         });
     }
 }

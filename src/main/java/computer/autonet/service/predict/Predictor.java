@@ -10,10 +10,12 @@ import computer.autonet.port.training.PredictionDetails;
 import computer.autonet.port.training.TrainingColumns;
 import computer.autonet.support.Notice;
 import computer.autonet.terminal.CliException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -128,12 +130,20 @@ public record Predictor(
     }
 
     public void predict(ModelFiles.InputFile input, Consumer<String> progress, Consumer<Result> results) {
+        predictBatches(input, progress, (inputs, batch) -> batch.forEach(results));
+    }
+
+    /** Passes on each batch of encoded inputs with its results. */
+    void predictBatches(
+            ModelFiles.InputFile input, Consumer<String> progress, BiConsumer<EncodedExamples, List<Result>> results) {
         Function<Float, Number> values = values();
         read(input, progress, batch -> {
             float[][] predicted = outputs.apply(batch.inputs());
+            List<Result> rows = new ArrayList<>();
             for (int i = 0; i < predicted.length; i++) {
-                results.accept(Result.of(batch, i, predicted[i], values));
+                rows.add(Result.of(batch, i, predicted[i], values));
             }
+            results.accept(batch.inputs(), rows);
         });
     }
 

@@ -1,6 +1,8 @@
 package computer.autonet.service.predict;
 
 import computer.autonet.ml.data.Cancellation;
+import computer.autonet.ml.folder.EarlierRefit;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.prediction.DetailRequest;
@@ -8,11 +10,14 @@ import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.ml.prediction.PredictionAnnotator;
 import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.port.language.TextGenerator;
+import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingColumns;
+import computer.autonet.support.Cores;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +28,7 @@ import java.util.function.Function;
 
 /** A saved model that threads can share. It is opened on first use, once for each engine and quantization. */
 public final class SharedModel implements AutoCloseable {
-    /** A batch is too small to keep more threads busy. */
-    private static final int THREADS = Math.min(8, Runtime.getRuntime().availableProcessors());
+    private static final int THREADS = Cores.DEFAULT_THREADS;
 
     private record Arithmetic(ComputeEngine engine, Quantization quantization) {
         ModelLoader loader() {
@@ -35,6 +39,7 @@ public final class SharedModel implements AutoCloseable {
     private final SavedModel saved;
     private final PredictionAnnotator annotator;
     private final TrainingColumns training;
+    private final boolean narrowIntervals;
 
     /** Guards the fields below, and each batch, because a {@link TrainableModel} serves one thread at a time. */
     private final Lock lock = new ReentrantLock(true);
@@ -44,10 +49,24 @@ public final class SharedModel implements AutoCloseable {
     private int generations;
     private boolean closed;
 
-    public SharedModel(SavedModel saved, Optional<ModelStatistics> statistics) {
+    /** @param folder empty for a language model that was loaded by name */
+    public SharedModel(SavedModel saved, Optional<Path> folder) {
+        Optional<ModelStatistics> statistics = folder.flatMap(source -> ModelStatistics.read(source, saved));
         this.saved = saved;
         annotator = new PredictionAnnotator(saved, statistics, THREADS);
         training = statistics.map(ModelStatistics::columns).orElse(TrainingColumns.UNKNOWN);
+        narrowIntervals = saved.manifest().schema().target() instanceof ExampleSchema.Regression
+                && statistics.isPresent()
+                && folder.filter(EarlierRefit::isRecordedIn).isPresent();
+    }
+
+    /** Reads the folder that a training wrote, or a zip archive of it. */
+    public static SharedModel read(Path folder) {
+        return new SharedModel(ModelFolder.read(folder), Optional.of(folder));
+    }
+
+    public TrainingColumns training() {
+        return training;
     }
 
     /** Streams the predictions with the requested details. Each call has its own readers and tokenizer. */
@@ -58,22 +77,24 @@ public final class SharedModel implements AutoCloseable {
             DetailRequest request,
             Consumer<String> progress,
             Consumer<Predictor.Result> results) {
-        // A language model is refused for its input, not for its quantization.
-        boolean generates = LanguageModels.generatesText(saved.manifest());
-        Predictor predictor = predictor(new Arithmetic(engine, generates ? Quantization.NONE : quantization));
-        PredictionAnnotator.Pass pass = annotator.start(request);
-        Function<Float, Number> values = predictor.values();
-        predictor.read(input, progress, batch -> {
-            float[][] outputs = predictor.outputs().apply(batch.inputs());
-            pass.add(
-                    batch,
-                    outputs,
-                    (details, row) -> results.accept(Predictor.Result.of(batch, row, outputs[row], values)
-                            .with(details)));
-        });
+        Predictor.requireKeepable(input.keep(), saved.manifest().schema().input() instanceof ExampleSchema.Pixels);
+        Predictor predictor = predictor(engine, quantization);
+        details(request).predict(predictor, input, progress, results);
     }
 
-    private Predictor predictor(Arithmetic arithmetic) {
+    /** Throws if the model cannot answer the request. */
+    public RowDetails details(DetailRequest request) {
+        return request.isEmpty()
+                ? RowDetails.NONE
+                : new RowDetails(
+                        Optional.of(annotator.start(request)),
+                        narrowIntervals && request.interval().isPresent());
+    }
+
+    public Predictor predictor(ComputeEngine engine, Quantization quantization) {
+        // A language model is refused for its input, not for its quantization.
+        boolean generates = LanguageModels.generatesText(saved.manifest());
+        var arithmetic = new Arithmetic(engine, generates ? Quantization.NONE : quantization);
         return Cancellation.locked(lock, () -> {
             requireOpen();
             return predictors.computeIfAbsent(arithmetic, this::open);

@@ -85,6 +85,26 @@ class PredictionDetailsTest {
                 .startsWith("input,line,value,truth,low,high,base,contribution_day,contribution_x,contribution_kind,x")
                 .noneMatch(line -> line.contains("'"));
 
+        List<String> rows = new ArrayList<>(Files.readAllLines(data()));
+        rows.add(1, "too,many,cells,in,this,row");
+        rows.add(100, "short");
+        List<String> clean = csv(model, "--explain", "--interval=80");
+        Path out = temp.resolve("mixed.csv");
+        Path mixed = Files.write(temp.resolve("bad.csv"), rows);
+        assertThat(predict(model, mixed, "--explain", "--interval=80", "--keep-going", "--out", out)
+                        .get("failed")
+                        .asInt())
+                .isEqualTo(2);
+        List<String> written = Files.readAllLines(out);
+        assertThat(written.get(0)).isEqualTo(clean.get(0) + ",error");
+        assertThat(written.get(1)).startsWith("0,2" + ",".repeat(9)).contains("INPUT_INVALID");
+        assertThat(written.stream().skip(1).filter(line -> line.endsWith(",")).map(line -> line.split(",", 3)[2]))
+                .as("bad rows change no other row's details")
+                .containsExactlyElementsOf(clean.stream()
+                        .skip(1)
+                        .map(line -> line.split(",", 3)[2] + ",")
+                        .toList());
+
         Path distant = Files.writeString(temp.resolve("new.csv"), "x,day,kind\n50,2022-05-01,k1\n5,2030-01-01,k1\n");
         assertThat(predict(model, distant).get("warnings").toString())
                 .contains("far outside", "'x' (1 of 2 rows, first at line 2)", "'day' (1 of 2 rows, first at line 3)");
