@@ -36,7 +36,7 @@ public final class Model implements AutoCloseable {
     private final String hash;
     private final LearningTask task;
     private final List<String> classes;
-    
+
     private Model(SharedModel shared) {
         this.shared = shared;
         SavedModel saved = shared.saved();
@@ -46,7 +46,6 @@ public final class Model implements AutoCloseable {
         classes = task == LearningTask.GENERATION
                 ? List.of()
                 : List.copyOf(ModelFiles.installed().labels(manifest, saved.preprocessing()));
-        
     }
 
     /**
@@ -65,7 +64,8 @@ public final class Model implements AutoCloseable {
     /** Also admits a model that fits in memory only with {@link PredictOptions#quantize}. Pass the same options to {@link #generate}. */
     public static Model loadLanguageModel(String nameOrFolder, PredictOptions options, Consumer<Progress> progress) {
         try (var scope = phases(progress)) {
-            return guard(() -> new Model(new SharedModel(LanguageModels.load(nameOrFolder, options.quantization(), lines(progress)), Optional.empty())));
+            return guard(() -> new Model(new SharedModel(
+                    LanguageModels.load(nameOrFolder, options.quantization(), lines(progress)), Optional.empty())));
         }
     }
 

@@ -105,7 +105,7 @@ class BatchNetworkTest {
         try (Session session = connect()) {
             MarketClient market;
             try (Forked killed = terminal.start(infer)) {
-                killed.awaitWords("are kept in", 300);
+                killed.awaitWords("locked ", 300);
                 market = new MarketClient(
                         session.client(),
                         session.await(session.client().processes(MarketRules.KIND))

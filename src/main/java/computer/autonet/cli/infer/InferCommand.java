@@ -114,12 +114,15 @@ public class InferCommand implements Callable<Integer> {
         PredictionOutput destination = options.output(output.json());
         if (definition instanceof ModelManifest manifest) {
             PredictionOutput.Delivered delivered = FileInference.stream(
-                    remote.predictor(manifest), RowDetails.NONE, options.file(Path.of(input)), destination, output::progress);
+                    remote.predictor(manifest),
+                    RowDetails.NONE,
+                    options.file(Path.of(input)),
+                    destination,
+                    output::progress);
             output.print(PredictionReports.add(report, delivered, destination), destination.out());
         } else {
             Samples samples = readBuiltIn((ModelSpec) definition);
-            output.print(
-                    PredictionReports.add(report, samples, remote.predict(samples), destination));
+            output.print(PredictionReports.add(report, samples, remote.predict(samples), destination));
         }
     }
 

@@ -96,6 +96,4 @@ public final class PredictionOptions {
     public PredictionOutput output(boolean json) {
         return new PredictionOutput(Optional.ofNullable(out), probabilities, json, false);
     }
-
-    
 }

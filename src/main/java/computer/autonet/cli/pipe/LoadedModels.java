@@ -30,13 +30,13 @@ final class LoadedModels {
 
     private static final class Entry {
         final Object model;
- final Runnable close;
+        final Runnable close;
         final long bytes;
         int users;
 
         Entry(Object model, Runnable close, long bytes) {
- this.model = model;
- this.close = close;
+            this.model = model;
+            this.close = close;
             this.bytes = bytes;
         }
     }
@@ -67,7 +67,7 @@ final class LoadedModels {
         if (entry == null) {
             fetch.run();
             T model = load.apply(folder);
- var loaded = new Entry(model, () -> close.accept(model), ModelFolder.weightBytes(folder));
+            var loaded = new Entry(model, () -> close.accept(model), ModelFolder.weightBytes(folder));
             if (!ModelFolder.configHash(folder).equals(key.config())) {
                 throw CliException.users("MODEL_CHANGED", folder + " now holds another model", "load it again");
             }

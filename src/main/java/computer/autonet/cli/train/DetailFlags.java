@@ -33,7 +33,9 @@ final class DetailFlags {
 
     DetailRequest request() {
         return new DetailRequest(
-                explain, Optional.ofNullable(interval), Optional.ofNullable(threshold).map(DetailFlags::parse));
+                explain,
+                Optional.ofNullable(interval),
+                Optional.ofNullable(threshold).map(DetailFlags::parse));
     }
 
     private static DecisionThreshold parse(String threshold) {
@@ -55,7 +57,11 @@ final class DetailFlags {
     Report addTo(Report report, PredictionOutput.Shape model) {
         boolean twoClasses = !model.tags() && model.labels().size() == 2;
         return report.with("interval", Optional.ofNullable(interval))
-                .with("threshold", Optional.ofNullable(threshold)
-                        .map(given -> twoClasses && !given.contains("=") ? model.labels().get(1) + "=" + given : given));
+                .with(
+                        "threshold",
+                        Optional.ofNullable(threshold)
+                                .map(given -> twoClasses && !given.contains("=")
+                                        ? model.labels().get(1) + "=" + given
+                                        : given));
     }
 }

@@ -159,7 +159,9 @@ public final class PredictCommand implements Callable<Integer> {
         JobResult result = new FileInference(model, request, output::progress)
                 .runHere(trained, engine, details.request(), cache.settings());
         Report report = plain
-                ? new Report().with("model", model.id()).with("shape", model.definition().toString())
+                ? new Report()
+                        .with("model", model.id())
+                        .with("shape", model.definition().toString())
                 : JobReports.of(model);
         if (result.output() instanceof JobOutput.Predictions predictions) {
             details.addTo(report, predictions.delivered().model());
@@ -179,7 +181,8 @@ public final class PredictCommand implements Callable<Integer> {
     private FileRequest request() {
         return prompting
                 .settings
-                .request(prediction, Objects.requireNonNull(input), output.json(), prompting.keepGoing, Optional.empty())
+                .request(
+                        prediction, Objects.requireNonNull(input), output.json(), prompting.keepGoing, Optional.empty())
                 .withEncoder(encoder.settings());
     }
 
@@ -213,7 +216,9 @@ public final class PredictCommand implements Callable<Integer> {
     }
 
     private static String vector(Predictor.Result result) {
-        return result.value().map(value -> "[" + value.predicted() + "]").orElseGet(() -> Arrays.toString(result.output()));
+        return result.value()
+                .map(value -> "[" + value.predicted() + "]")
+                .orElseGet(() -> Arrays.toString(result.output()));
     }
 
     /** A status goes to the command's display of phases, and any other event to {@code lines}. */

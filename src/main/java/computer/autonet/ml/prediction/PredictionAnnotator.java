@@ -51,8 +51,8 @@ public final class PredictionAnnotator {
             ObjIntConsumer<List<PredictionDetails.Contributions>> complete = (explanations, row) -> results.accept(
                     new PredictionDetails(
                             decision.map(rule -> rule.apply(outputs[row])),
-                            margins.map(level ->
-                                    calibration().bounds(level, inputs, row, outputs[row][0], preprocessing)),
+                            margins.map(
+                                    level -> calibration().bounds(level, inputs, row, outputs[row][0], preprocessing)),
                             explanations),
                     row);
             if (explainer.isPresent()) {

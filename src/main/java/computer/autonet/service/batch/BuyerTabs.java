@@ -133,8 +133,9 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
             throw e.is(Code.INSUFFICIENT_FUNDS) ? withOpenTabs(e) : e;
         }
         // A listener may fail on an interrupted thread, and the caller must learn of the tab to close it.
-        Interruptibly.deferring(() -> progress.accept(
-                "locked " + amount.brief() + " ATN; market close " + market.id().brief() + " returns what is left"));
+        Interruptibly.deferring(() -> progress.accept("locked " + amount.brief() + " ATN; "
+                + (purpose.isPresent() ? "if the job stops, the same command continues it, or " : "")
+                + "market close " + market.id().brief() + " returns what is left"));
         return new Funds(tab, amount, true);
     }
 

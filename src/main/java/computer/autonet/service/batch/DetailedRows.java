@@ -37,8 +37,9 @@ final class DetailedRows implements BiConsumer<InputLines.Line, Predictor.Result
 
     @Override
     public void accept(InputLines.Line line, Predictor.Result result) {
-        Optional<EncodedExamples> own =
-                line.rows() == 0 ? Optional.empty() : PieceRows.example(rows.next().input(), anyInput.schema());
+        Optional<EncodedExamples> own = line.rows() == 0
+                ? Optional.empty()
+                : PieceRows.example(rows.next().input(), anyInput.schema());
         inputs.add(own.orElse(anyInput), 0);
         pending.add(result);
         if (pending.size() == BATCH_ROWS) {

@@ -78,7 +78,8 @@ public final class FileInference {
         }
         RowDetails details = trained.details(wanted);
         if (request.keepGoing() || (engine == ComputeEngine.CPU && keepsAnswers(cache))) {
-            FileRequest.refuseIf(engine != ComputeEngine.CPU, "--engine does not apply to --keep-going", "leave out one");
+            FileRequest.refuseIf(
+                    engine != ComputeEngine.CPU, "--engine does not apply to --keep-going", "leave out one");
             predictions.addDetails(details);
             return runInPieces(task, cache);
         }

@@ -65,8 +65,8 @@ final class PredictionTask implements FileTask {
     public void read(RowSpool rows, InputLines lines) {
         request.output().requireApplicable(shape, request.input().keep());
         details.warn(progress);
- spooled = rows;
- var limits = new PrintLimits(request.output().json(), request.output().probabilities());
+        spooled = rows;
+        var limits = new PrintLimits(request.output().json(), request.output().probabilities());
         Consumer<InputLines.Line> add = line -> {
             if (request.output().out().isEmpty()) {
                 limits.add(line.kept(), shape.labels().size());
@@ -109,7 +109,11 @@ final class PredictionTask implements FileTask {
     @Override
     public JobOutput write(InputLines lines, Supplier<Iterator<RowResult>> results) {
         PredictionOutput.Delivered delivered = request.output()
-                .deliver(shape, request.input(), progress, (recording, sink) -> joinWithDetails(lines, results.get(), sink));
+                .deliver(
+                        shape,
+                        request.input(),
+                        progress,
+                        (recording, sink) -> joinWithDetails(lines, results.get(), sink));
         return new JobOutput.Predictions(delivered, lines.failed());
     }
 
@@ -131,7 +135,8 @@ final class PredictionTask implements FileTask {
         detailed.flush();
     }
 
-    private void join(InputLines lines, Iterator<RowResult> results, BiConsumer<InputLines.Line, Predictor.Result> sink) {
+    private void join(
+            InputLines lines, Iterator<RowResult> results, BiConsumer<InputLines.Line, Predictor.Result> sink) {
         Function<Float, Number> values = reader.values();
         var vectors = new VectorResults(results);
         int width = Math.max(vectors.width(), ModelFormats.outputs(model.definition()));

@@ -38,7 +38,6 @@ final class TabPurchase {
     private final Consumer<String> progress;
     private final SoldWork work;
     private final BatchPolicy policy;
-    private final JournalFolder folder;
     private final BatchJournal journal;
     private final Amount earlierCost;
     private BatchOrder order;
@@ -54,7 +53,6 @@ final class TabPurchase {
         this.markets = markets;
         work = markets.work();
         policy = order.policy(work);
-        this.folder = folder;
         journal = folder.journal();
         earlierCost = journal.cost();
         market = markets.named()
@@ -87,7 +85,7 @@ final class TabPurchase {
         }
         markets = markets.forUnits(rows.units(rows.all()));
         BuyerTabs tabs = tabs(findOrCreateMarket());
-        announce(rows, tabs);
+        announce(rows, tabs, cache);
         try (var local = new LocalPieces(rows, work.format(), work.local())) {
             if (order.share() > 0 && policy.loadsFirst()) {
                 requireLoaded(local);
@@ -120,12 +118,7 @@ final class TabPurchase {
         BuyerTabs.Funds funds = ownTab || refill ? tabs.lockFor(journal) : tabs.reuseOrLock();
         try {
             journal.setTab(new BatchJournal.Tab(funds.tab(), false));
-            progress.accept("until the result is complete, paid answers are kept in " + folder.path());
-            if (cache.isEnabled()) {
-                progress.accept("for later jobs, they stay encrypted in "
-                        + cache.folder().path() + " for " + AnswerFolder.RETENTION.toDays()
-                        + " days after their last use; --no-cache turns that off");
-            }
+
             buy(plan, cache, local, tabs.market(), funds);
         } finally {
             if (ownTab && continued) {
@@ -173,7 +166,7 @@ final class TabPurchase {
         return created;
     }
 
-    private void announce(RowSpool rows, BuyerTabs tabs) {
+    private void announce(RowSpool rows, BuyerTabs tabs, AnswerCache cache) {
         var funds = new JobFunds(order, rows, markets.providers(tabs.market()));
         if (journal.hasPurchases()) {
             progress.accept("continuing: " + journal.rows() + " of " + Plural.count(rows.count(), "row")
@@ -181,7 +174,9 @@ final class TabPurchase {
         } else if (!policy.waitsForProviders()) {
             funds.requireAffordable(tabs.market().id(), work.round(), tabs.open());
         }
-        progress.accept("note: the providers read the rows that they compute");
+        String kept = "; the answers stay on this machine, encrypted, until " + AnswerFolder.RETENTION.toDays()
+                + " days after their last use, unless you add --no-cache";
+        progress.accept("note: the providers read the rows that they compute" + (cache.isEnabled() ? kept : ""));
         funds.notes(markets, tabs.market()).forEach(progress);
         ProcessId court = tabs.market().terms().court();
         session.await(session.client().at(Freshness.RECENT).state(court, CourtState.Founded.class))

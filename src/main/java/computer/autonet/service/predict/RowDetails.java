@@ -48,7 +48,10 @@ public final class RowDetails {
 
     /** Predicts each batch as it is read. */
     public void predict(
-            Predictor model, ModelFiles.InputFile input, Consumer<String> progress, Consumer<Predictor.Result> results) {
+            Predictor model,
+            ModelFiles.InputFile input,
+            Consumer<String> progress,
+            Consumer<Predictor.Result> results) {
         warn(progress);
         model.predictBatches(input, progress, (inputs, plain) -> add(inputs, plain, results));
     }

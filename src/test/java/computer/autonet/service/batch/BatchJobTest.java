@@ -256,7 +256,7 @@ class BatchJobTest {
                 runUntil("locked", session, market);
                 assertThat(market.state().tabs()).hasSize(2);
 
-                List<String> said = runUntil("until the result", session, market);
+                List<String> said = runUntil("waiting for providers", session, market);
 
                 assertThat(said)
                         .filteredOn(line -> line.startsWith("closed"))

@@ -89,7 +89,9 @@ final class CsvTable extends GridTable {
                     }
                     return true;
                 }
-                if (swallowed > 0) {
+                if (swallowed > 0
+                        && !swallowedRows.lineBreaksAreUsual()
+                        && StrayQuotes.isSuspect(row, dialect.delimiter())) {
                     findings.add(
                             "lines that look like rows are read as one quoted cell; check for a stray quote",
                             "line " + row.line() + " to " + (row.line() + swallowed));

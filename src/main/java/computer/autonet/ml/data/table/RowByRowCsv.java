@@ -51,7 +51,8 @@ final class RowByRowCsv extends GridTable {
                 if (!admit(row)) {
                     continue;
                 }
-                if (StrayQuotes.swallowedLines(row, dialect.delimiter()) > 0) {
+                if (StrayQuotes.swallowedLines(row, dialect.delimiter()) > 0
+                        && StrayQuotes.isSuspect(row, dialect.delimiter())) {
                     findings.add(
                             "lines that look like rows are read as one quoted cell; check for a stray quote",
                             "line " + row.line());

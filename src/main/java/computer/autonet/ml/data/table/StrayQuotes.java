@@ -16,6 +16,19 @@ final class StrayQuotes {
         return rest.isEmpty() || rest.indexOf('"') != rest.length() - 1;
     }
 
+    /** Whether a row with {@link #swallowedLines} deserves a note. A cell without a separator cannot hold the parts of two rows. */
+    static boolean isSuspect(TableRow row, char delimiter) {
+        return row.cells().stream()
+                .anyMatch(cell -> cell.contains("\n")
+                        && (row.cells().size() == 1 || cell.indexOf(delimiter) >= 0)
+                        && !isDeliberate(cell, String.valueOf(delimiter)));
+    }
+
+    /** An escaped quote shows a writer that quotes properly, and a space after the separator shows prose. */
+    static boolean isDeliberate(String cell, String delimiter) {
+        return cell.contains("\"") || cell.contains(delimiter + " ");
+    }
+
     /** The number of line breaks in a row's cells if most of the lines after them have a row's width; otherwise 0. */
     static int swallowedLines(TableRow row, char delimiter) {
         for (String cell : row.cells()) {

@@ -31,6 +31,10 @@ final class SwallowedRows {
                 sample.stream().filter(row -> multiLineCells(row).length > 0).count() > Math.max(2, sample.size() / 4);
     }
 
+    boolean lineBreaksAreUsual() {
+        return lineBreaksAreUsual;
+    }
+
     private static int[] multiLineCells(TableRow row) {
         return IntStream.range(0, row.cells().size())
                 .filter(i -> row.cell(i).contains("\n"))
@@ -45,8 +49,7 @@ final class SwallowedRows {
         }
         int column = multiLine[0];
         String cell = row.cell(column);
-        // Escaped quotes show a writer that quotes properly, and a space after the separator shows prose.
-        if (cell.contains("\"") || cell.contains(delimiter + " ")) {
+        if (StrayQuotes.isDeliberate(cell, delimiter)) {
             return List.of();
         }
         int width = row.cells().size();

@@ -183,6 +183,18 @@ class TableFormatsTest {
     }
 
     @Test
+    void validCellsOfSeveralLinesGetNoNote() throws IOException {
+        for (String rows : List.of(
+                "\"two\nlines\",a\nplain,b\n",
+                "a,\"Dear Ann,\nyes, thanks\"\nb,plain\n",
+                "a,\"x\nb,\"\"y\"\"\"\nb,plain\n",
+                "a,\"x\n1,2\"\nb,\"y\n3,4\"\nc,\"z\n5,6\"\n")) {
+            assertThat(read(utf8("first,second\n" + rows))).anyMatch(row -> row.contains("\n"));
+            assertThat(notes).as(rows).isEmpty();
+        }
+    }
+
+    @Test
     void skippedRowsAndUnreadFieldsAreNamed() throws IOException {
         assertThat(read(utf8("Title\nx,y\n1,a\n\nx,y\n2,b\n,\n\n"))).hasSize(3);
         assertThat(notes)
