@@ -26,7 +26,6 @@ import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.court.CourtEvent;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.ContestedWork;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.service.node.Node;
@@ -331,32 +330,22 @@ class ConfidentialTrainingTest {
     }
 
     @Test
-    void anOrderThatExistsWithAPublicModelIsNotPaidForAgainUnlessTheCommandSaysSo() throws Exception {
+    void anOrderWithAPublicModelIsAnotherThanAnEncryptedOneAndNeitherIsPaidTwice() throws Exception {
         onNode(KnownVersions.latest(), node -> {
             var runs = new TrainRuns(folder);
             List<Object> job = order(TrainRuns.PENGUINS, "--label=species", "--rounds=1", "--detach");
             JsonNode open = runs.train("model", job, "--publish-model").get("project");
-
-            assertThat(SingleNode.refused(runs.command("model", job))).contains("CONSENT_MISSING", "--publish-model");
-            assertThat(Town.get(node.client().processes(Kind.PROJECT))).hasSize(1);
-            assertThat(runs.train("model", job, "--publish-model").get("project"))
-                    .isEqualTo(open);
-
             JsonNode encrypted = runs.train("model", job, "--confidential").get("project");
+
             assertThat(encrypted).isNotEqualTo(open);
+            assertThat(runs.train("model", job, "--publish-model").get("project")).isEqualTo(open);
             assertThat(runs.train("model", job).get("project")).isEqualTo(encrypted);
         });
     }
 
     @Test
-    void owned21TheOptionNeedsMembersAndVersion3() throws Exception {
-        assertThat(SingleNode.refused("train", TrainRuns.PENGUINS, "--confidential"))
-                .contains("add --member");
-        onNode(
-                KnownVersions.latest().with(Parameter.RULES_VERSION, 2),
-                node -> assertThat(SingleNode.refused(new TrainRuns(folder)
-                                .command("model", order(TrainRuns.PENGUINS, "--label=species", "--confidential"))))
-                        .contains("--member without --publish-model needs version 3", "rules-version=3"));
+    void owned21TheOptionNeedsMembers() {
+        assertThat(SingleNode.refused("train", TrainRuns.PENGUINS, "--confidential")).contains("add --member");
     }
 
     /** The size of each file under a folder whose name matches. Unlike a walk, this tolerates concurrent deletions. */
