@@ -36,7 +36,7 @@ import picocli.CommandLine.ParameterException;
             "         autonet infer --market HEX --input new.csv --budget 1 --check 10%% --as alice",
             "Inputs are those of predict. The built-in networks take images, or rows of pixel values from 0 to 1."
         })
-public class InferCommand implements Callable<Integer> {
+public final class InferCommand implements Callable<Integer> {
     /** A program that runs the command with its own files, and gets its progress. */
     public interface Caller {
         Path path(String input);

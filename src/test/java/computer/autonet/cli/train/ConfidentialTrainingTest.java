@@ -338,14 +338,16 @@ class ConfidentialTrainingTest {
             JsonNode encrypted = runs.train("model", job, "--confidential").get("project");
 
             assertThat(encrypted).isNotEqualTo(open);
-            assertThat(runs.train("model", job, "--publish-model").get("project")).isEqualTo(open);
+            assertThat(runs.train("model", job, "--publish-model").get("project"))
+                    .isEqualTo(open);
             assertThat(runs.train("model", job).get("project")).isEqualTo(encrypted);
         });
     }
 
     @Test
     void owned21TheOptionNeedsMembers() {
-        assertThat(SingleNode.refused("train", TrainRuns.PENGUINS, "--confidential")).contains("add --member");
+        assertThat(SingleNode.refused("train", TrainRuns.PENGUINS, "--confidential"))
+                .contains("add --member");
     }
 
     /** The size of each file under a folder whose name matches. Unlike a walk, this tolerates concurrent deletions. */
