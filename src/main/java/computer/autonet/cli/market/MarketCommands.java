@@ -77,7 +77,6 @@ public final class MarketCommands implements Runnable {
 
     /** The market with this id or short id. */
     public static MarketClient find(Session session, String id) {
-        session.require(RulesFeature.MARKETS);
         return new MarketClient(session.client(), session.process(MarketRules.KIND, id));
     }
 

@@ -27,7 +27,6 @@ import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.market.MarketTerms;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.service.predict.RemoteModel;
 import computer.autonet.terminal.CliException;
@@ -90,7 +89,6 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
     }
 
     private JobModel named(String name, int round, Quantization quantization, EncoderUse use) {
-        session().require(RulesFeature.FUNCTION_MARKETS);
         if (!name.matches("project:.*|[0-9a-f]{4,64}")
                 || PathNames.existing(name).isPresent()) {
             return JobModel.of(BaseFunctions.of(name, quantization, use, purchase.progress()), false, 0, threads);
