@@ -12,7 +12,6 @@ import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -151,13 +150,5 @@ record JobEstimate(
                 Math.round(download),
                 price.share(timing.units(), 1),
                 localSeconds <= networkSeconds() + upload + download);
-    }
-
-    Report addTo(Report report, JobTiming here) {
-        JobForecast.Comparison result = compare(here);
-        return report.with("upload seconds", result.uploadSeconds())
-                .with("download seconds", result.downloadSeconds())
-                .withCost("cost", result.cost())
-                .with("sooner", result.localIsSooner() ? "local" : "network");
     }
 }

@@ -184,7 +184,7 @@ class FunctionMarketNodeTest {
     }
 
     @Test
-    void market18UnderRulesVersion4EachNewCommandSaysHowToEnactVersion5() throws Exception {
+    void market18UnderRulesVersion4EachNewCommandSaysHowToUpgrade() throws Exception {
         var law = new TreeMap<>(LawCodec.toText(KnownVersions.latest()));
         law.put("rules-version", "4");
         Path encoder = ByteLevelBert.write(folder.resolve("bert"), 1);
@@ -223,7 +223,7 @@ class FunctionMarketNodeTest {
                                             "--publish-model",
                                             payer)))
                     .map(FunctionMarketNodeTest::refusal)
-                    .allSatisfy(text -> assertThat(text).contains("law propose", "rules-version=5"));
+                    .allSatisfy(text -> assertThat(text).contains("RULES_OUTDATED", "law upgrade"));
         });
     }
 
