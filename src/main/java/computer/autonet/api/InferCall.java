@@ -15,14 +15,10 @@ import computer.autonet.service.batch.PurchaseSummary;
 import computer.autonet.service.predict.PredictionOutput;
 import computer.autonet.support.Notice;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
@@ -68,6 +64,7 @@ final class InferCall {
                 Duration.ofSeconds(compared.networkSeconds()),
                 tokens(compared.cost()),
                 compared.localIsSooner(),
+                InputSummary.of(forecast.findings(), forecast.reuse()),
                 JobReports.of(forecast, true).json());
     }
 
@@ -78,6 +75,7 @@ final class InferCall {
                 job.output().failed(),
                 tokens(bought.cost()),
                 bought.assurance(),
+                InputSummary.of(job.findings(), job.reuse()),
                 JobReports.of(job).json());
     }
 
@@ -85,27 +83,8 @@ final class InferCall {
         return new BigDecimal(amount.toString());
     }
 
-    String runHere() {
-        return predict().json();
-    }
-
-    String run(BiFunction<FileInference, BatchPurchase, Object> work) {
-        Object result = onNetwork(work);
-        return (result instanceof JobResult job ? JobReports.of(job) : JobReports.of((JobForecast) result, true))
-                .json();
-    }
-
-    private <T> T guarded(Callable<T> work) {
-        var result = new AtomicReference<T>();
-        var unused = call.run(() -> {
-            result.set(work.call());
-            return new Report();
-        });
-        return Objects.requireNonNull(result.get());
-    }
-
     private JobResult computed() {
-        return guarded(() -> {
+        return call.run(() -> {
             InferOptions.require(values.model.isPresent(), "the options are incomplete", "give model");
             FileRequest request = request();
             JobModel model = JobModel.local(
@@ -120,7 +99,7 @@ final class InferCall {
 
     /** Connects to the network for one purchase or estimate. */
     private <T> T onNetwork(BiFunction<FileInference, BatchPurchase, T> work) {
-        return guarded(() -> {
+        return call.run(() -> {
             InferOptions.require(
                     values.gateway.isPresent()
                             && values.buyer.isPresent()

@@ -9,8 +9,5 @@ import java.time.Duration;
  * @param cost in ATN
  * @param json the result of {@code infer --estimate --json}
  */
-public record InferEstimate(Duration local, Duration network, BigDecimal cost, boolean localIsSooner, String json) {
-    public InputSummary summary() {
-        return InputSummary.in(json);
-    }
-}
+public record InferEstimate(
+        Duration local, Duration network, BigDecimal cost, boolean localIsSooner, InputSummary summary, String json) {}

@@ -10,8 +10,5 @@ import java.math.BigDecimal;
  * @param assurance what the recomputed sample shows, for people
  * @param json the result of {@code infer --json}
  */
-public record InferResult(long inputs, long failed, BigDecimal cost, String assurance, String json) {
-    public InputSummary summary() {
-        return InputSummary.in(json);
-    }
-}
+public record InferResult(
+        long inputs, long failed, BigDecimal cost, String assurance, InputSummary summary, String json) {}

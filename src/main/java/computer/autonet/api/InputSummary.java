@@ -1,7 +1,7 @@
 package computer.autonet.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.support.JsonMappers;
+import computer.autonet.service.batch.InputFindings;
+import computer.autonet.service.batch.RowReuse;
 
 /**
  * What a batch job found in its file, and which rows it did not have to compute.
@@ -14,15 +14,14 @@ import computer.autonet.support.JsonMappers;
  */
 public record InputSummary(
         long cut, long empty, long unreadable, long overlong, long cutAnswers, long reused, long duplicates) {
-    static InputSummary in(String json) {
-        JsonNode result = AutonetException.guard(() -> JsonMappers.JSON.readTree(json));
+    static InputSummary of(InputFindings found, RowReuse reuse) {
         return new InputSummary(
-                result.path("cutInputs").asLong(),
-                result.path("emptyInputs").asLong(),
-                result.path("unreadableInputs").asLong(),
-                result.path("overlongInputs").asLong(),
-                result.path("cutAnswers").asLong(),
-                result.path("reused").asLong(),
-                result.path("duplicates").asLong());
+                found.cut(),
+                found.empty(),
+                found.unreadable(),
+                found.overlong(),
+                found.cutAnswers(),
+                reuse.reused(),
+                reuse.duplicates());
     }
 }

@@ -22,11 +22,6 @@ public record MarketModelLoader(ModelPredictor builtIn, int threads) implements 
         return ModelLoader.cpu(threads).sold((ModelManifest) definition, parameters, blobs);
     }
 
-    /** As {@link ModelLoader#sold}. */
-    public static MarketModel open(ModelManifest manifest, Parameters parameters, BlobSource blobs, int threads) {
-        return ModelLoader.cpu(threads).sold(manifest, parameters, blobs);
-    }
-
     private MarketModel builtIn(ModelSpec spec, float[] parameters) {
         return (request, maxUnits, cancelled) -> {
             JsonNode samples = MarketJson.requireObject(MarketJson.read(request), "the request", "samples")

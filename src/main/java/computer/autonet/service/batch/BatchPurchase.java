@@ -7,7 +7,6 @@ import computer.autonet.engine.batch.RowIdentity;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -21,16 +20,6 @@ public record BatchPurchase(Session session, BatchOrder order, CacheSettings cac
     /** Returns the cost and the checks. The journal is deleted once {@code delivery} has returned, and no answer is kept. */
     public PurchaseSummary buyRows(SoldWork work, RowSpool rows, Consumer<BatchResults> delivery) {
         return buyRows(work, rows, Optional.empty(), delivery);
-    }
-
-    /** As {@link #buyRows}. */
-    public Report buy(SoldWork work, RowSpool rows, Consumer<BatchResults> delivery) {
-        PurchaseSummary bought = buyRows(work, rows, delivery);
-        return new Report()
-                .with("market", bought.market())
-                .with("cost", bought.cost())
-                .with("repeated", bought.repeated())
-                .with("assurance", bought.assurance());
     }
 
     /** With {@code reuse}, answers also come from the cache and go to it. */
