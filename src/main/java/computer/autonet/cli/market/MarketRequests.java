@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.client.market.PaidAnswer;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.training.ExampleSchema;
-import computer.autonet.service.batch.PromptSettings;
+import computer.autonet.service.serve.BatchCompletions;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +26,7 @@ public final class MarketRequests {
     public static int maxUnits(JsonNode request) {
         if (request.has("prompt") || request.has("messages")) {
             return MarketJson.write(request).size()
-                    + PromptSettings.TEMPLATE_TOKENS
+                    + BatchCompletions.TEMPLATE_TOKENS
                     + Math.max(
                             0,
                             Math.min(

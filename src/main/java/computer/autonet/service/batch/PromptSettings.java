@@ -9,7 +9,6 @@ import computer.autonet.ml.grammar.ContentFormat;
 import computer.autonet.ml.grammar.SchemaException;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.language.GenerationSettings;
-import computer.autonet.service.serve.BatchCompletions;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.support.UserError;
 import java.util.List;
@@ -36,8 +35,6 @@ public record PromptSettings(
             Optional.empty(),
             Optional.empty(),
             new GenerationSettings(128, defaultTemperature(false), 0.9, 1, List.of(), 0));
-
-    public static final int TEMPLATE_TOKENS = BatchCompletions.TEMPLATE_TOKENS;
 
     public PromptSettings {
         require(system.isEmpty() || chat.orElse(true), "--system and --no-chat exclude each other", "leave out one");
