@@ -439,6 +439,15 @@ class ArchitectureTest {
             .because("a command in cli passes values to its service");
 
     @ArchTest
+    static final ArchRule servicesReturnTypedResults = noClasses()
+            .that()
+            .resideInAnyPackage(ROOT + "service..", ROOT + "agent..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(ROOT + "terminal.output..")
+            .because("a service returns a record, and its command prints that");
+
+    @ArchTest
     static final ArchRule commandsKnowNoModelFamily = LibraryRules.NO_FAMILIES_IN_COMMANDS;
 
     @ArchTest
@@ -462,7 +471,7 @@ class ArchitectureTest {
             .should()
             .resideInAnyPackage(ROOT + "cli..", ROOT + "app.demo..", ROOT + "app.bench..")
             .orShould()
-            .haveNameMatching(".*[.]app[.](Main|CompletionCommand)");
+            .haveNameMatching(".*[.]app[.](Main|CompletionCommand|HelpCommand)");
 
     @ArchTest
     static final ArchRule servicesHaveNoCycles =
