@@ -404,9 +404,7 @@ class ArchitectureTest {
 
     /** The classes of higher layers that client commands share with the model server. They obey the same rules. */
     private static final DescribedPredicate<JavaClass> CLIENT_CODE = CLIENT_COMMANDS
-            .or(belongToAnyOf(Predictor.class, RemoteModel.class, Samples.class))
-            .or(HasName.Predicates.nameMatching(
-                    ".*[.]predict[.](Prediction(Output|Table|Csv|Rows)|PrintLimits|ExplanationColumns)([$].*)?"));
+            .or(belongToAnyOf(Predictor.class, RemoteModel.class, Samples.class));
 
     @ArchTest
     static final ArchRule clientCommands = classes()
@@ -639,6 +637,8 @@ class ArchitectureTest {
             ROOT + "ml.grammar",
             ROOT + "ml.language",
             ROOT + "ml.model",
+            ROOT + "ml.tensor",
+            ROOT + "ml.training",
             "com.fasterxml.jackson");
 
     @ArchTest

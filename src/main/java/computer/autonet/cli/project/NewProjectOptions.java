@@ -4,7 +4,6 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.port.file.PathNames;
-import computer.autonet.port.training.EncoderFallback;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ImageSets;
 import computer.autonet.port.training.ModelDesigner;
@@ -33,7 +32,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -206,8 +204,7 @@ final class NewProjectOptions {
     record StartingPoint(
             TrainingPlan plan, BlobId parameters, List<byte[]> blobs, Function<byte[], List<Integer>> tensorSizes) {}
 
-    /** @param law read only if the model depends on it */
-    StartingPoint startingPoint(CliContext context, Supplier<Law> law, Consumer<String> progress) {
+    StartingPoint startingPoint(CliContext context, Consumer<String> progress) {
         boolean builtIn = label == null
                 && text == null
                 && training.from == null
@@ -240,7 +237,7 @@ final class NewProjectOptions {
                     "add --publish-data to let anyone read them");
         }
         requireConsent(hasOwnWeights());
-        ModelDesigner.Designed designed = design(context.designer(), law, progress);
+        ModelDesigner.Designed designed = design(context.designer(), progress);
         requireConsent(designed.privateBase());
         if (training.batch != null) {
             designed.checkBatch(training.batch);
@@ -269,23 +266,14 @@ final class NewProjectOptions {
                 || (training.model != null && PathNames.existing(training.model).isPresent());
     }
 
-    private ModelDesigner.Designed design(ModelDesigner designer, Supplier<Law> law, Consumer<String> progress) {
+    private ModelDesigner.Designed design(ModelDesigner designer, Consumer<String> progress) {
         var sample = new ModelDesigner.SampleData(
                 Path.of(dataset),
                 Optional.ofNullable(label),
                 Optional.ofNullable(text),
                 Optional.ofNullable(imageSize),
                 Optional.ofNullable(maxTokens));
-        ModelDesigner.Designed designed = designer.design(sample, training.choice(), progress);
-        Optional<String> warning = "auto".equals(training.model)
-                        && designed.model().manifest().family().equals(EncoderFallback.PREFERRED)
-                ? EncoderFallback.warning(law.get(), Optional.ofNullable(training.batch))
-                : Optional.empty();
-        if (warning.isEmpty()) {
-            return designed;
-        }
-        progress.accept("warning: " + warning.get());
-        return designer.design(sample, training.choice().withModel(Optional.of(EncoderFallback.FALLBACK)), line -> {});
+        return designer.design(sample, training.choice(), progress);
     }
 
     private ModelSpec spec(ImageSets images) {

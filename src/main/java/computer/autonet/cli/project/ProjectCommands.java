@@ -96,11 +96,6 @@ public final class ProjectCommands implements Runnable {
         mandate.check();
         NewProjectOptions.StartingPoint start = options.startingPoint(
                 equipment,
-                () -> {
-                    try (Session session = gateway.open(equipment.connector())) {
-                        return session.await(session.client().law());
-                    }
-                },
                 output::progress);
         ModelDefinition model = start.plan().model();
         Amount funds = options.funds();

@@ -46,10 +46,6 @@ public record FileOptions(
         return new FileOptions(encoding, sheet, bytes, revision, rowByRow, guessed);
     }
 
-    public FileOptions asLegacy() {
-        return atMost(ReaderRevision.FIRST);
-    }
-
     /** With the earlier of its own revision and this one. */
     public FileOptions atMost(ReaderRevision latest) {
         return revision.compareTo(latest) <= 0

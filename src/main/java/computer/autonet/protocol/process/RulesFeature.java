@@ -25,7 +25,6 @@ public enum RulesFeature {
     CONFIDENTIAL_MARKETS(5, "a market for a confidential model"),
     CONFIDENTIAL_PROJECTS(3, "a confidential project"),
     CONFIRMED_CHECKPOINTS(4, "the confirmation of a stale checkpoint"),
-    CONV_JEPA_WORKERS(4, "a guarantee that all workers have conv-jepa"),
     CREATION_PRICE(6, "a price for creating a process"),
     DEPLOYMENTS(2, "a deployment"),
     DISTINCT_ENTRIES(3, "a check for repeated entries"),

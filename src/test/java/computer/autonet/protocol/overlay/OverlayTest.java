@@ -228,7 +228,7 @@ class OverlayTest {
     }
 
     @Test
-    void over06RedundantRoutesPassAFifthThatDropsMessages() {
+    void redundantRoutesPassAFifthThatDropsMessages() {
         var overlay = new SimulatedOverlay(3, 5_000);
         overlay.corrupt(20);
         SimulatedOverlay.Routes single = overlay.send(10_000, false);

@@ -100,7 +100,7 @@ public final class SimulatedOverlay {
     /**
      * Sends messages between nodes that are there and do their duty.
      *
-     * @param redundant each message also through all leaves of its sender (OVER-06)
+     * @param redundant each message also through all leaves of its sender
      */
     public Routes send(int messages, boolean redundant) {
         var hops = new TreeMap<Integer, Integer>();
