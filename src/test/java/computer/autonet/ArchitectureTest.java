@@ -15,7 +15,6 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.core.importer.Location;
@@ -403,8 +402,8 @@ class ArchitectureTest {
             ROOT + "cli.project..");
 
     /** The classes of higher layers that client commands share with the model server. They obey the same rules. */
-    private static final DescribedPredicate<JavaClass> CLIENT_CODE = CLIENT_COMMANDS
-            .or(belongToAnyOf(Predictor.class, RemoteModel.class, Samples.class));
+    private static final DescribedPredicate<JavaClass> CLIENT_CODE =
+            CLIENT_COMMANDS.or(belongToAnyOf(Predictor.class, RemoteModel.class, Samples.class));
 
     @ArchTest
     static final ArchRule clientCommands = classes()
@@ -1126,8 +1125,8 @@ class ArchitectureTest {
         SliceRule rule = slices().matching(ROOT + "protocol.(*)..").should().beFreeOfCycles();
         for (Map.Entry<String, String> report : REPORTS.entrySet()) {
             rule = rule.ignoreDependency(
-                    resideInAPackage(ROOT + "protocol." + report.getKey()),
-                    resideInAPackage(ROOT + "protocol." + report.getValue()));
+                    resideInAPackage(ROOT + "protocol." + report.getKey() + ".."),
+                    resideInAPackage(ROOT + "protocol." + report.getValue() + ".."));
         }
         rule.because("whoever is asked answers by what it records: let the one who asks await that (Acts.ask,"
                         + " Rules.onDone) instead of naming it; a report long after belongs to REPORTS, with its"

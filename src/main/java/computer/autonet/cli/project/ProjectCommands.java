@@ -94,9 +94,7 @@ public final class ProjectCommands implements Runnable {
             @Mixin NewProjectOptions options,
             @Mixin SafeguardOptions safeguards) {
         mandate.check();
-        NewProjectOptions.StartingPoint start = options.startingPoint(
-                equipment,
-                output::progress);
+        NewProjectOptions.StartingPoint start = options.startingPoint(equipment, output::progress);
         ModelDefinition model = start.plan().model();
         Amount funds = options.funds();
         SigningKey key = signer.key(equipment.keyFiles());

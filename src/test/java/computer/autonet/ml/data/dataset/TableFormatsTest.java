@@ -1,6 +1,5 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.ReaderRevision;
 import static computer.autonet.ml.data.dataset.SampleFiles.FIXTURES;
 import static computer.autonet.ml.data.dataset.SampleFiles.compress;
 import static computer.autonet.ml.data.dataset.SampleFiles.csv;
@@ -16,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.FileOptions;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.table.CellType;
@@ -173,7 +173,8 @@ class TableFormatsTest {
     void aStrayQuoteSwallowsNoRowsInSilence() throws IOException {
         String table = "y\ttext\na\t\"Best\nb\tplain\nc\t27\"\n";
         assertThat(read(utf8(table))).containsExactly("y|text", "a|\"Best", "b|plain", "c|27\"");
-        assertThat(read(utf8(table), FileOptions.DEFAULTS.atMost(ReaderRevision.FIRST))).hasSize(2);
+        assertThat(read(utf8(table), FileOptions.DEFAULTS.atMost(ReaderRevision.FIRST)))
+                .hasSize(2);
         assertThat(read(utf8("y\ttext\n" + "a\tb\n".repeat(300) + "c\t\"Quiet\" no\n")))
                 .hasSize(302)
                 .endsWith("c|\"Quiet\" no");
@@ -268,7 +269,8 @@ class TableFormatsTest {
                 .containsExactly("n|text|y", "1|fine|up", "2|\"Best|down", "3.5|plain|up", "4|27\"|down", "5|a,b|up");
         assertThat(rows).extracting(TableRow::line).containsExactly(2L, 3L, 4L, 6L, 7L);
         assertThat(notes.toString()).contains("ordinary characters: line 3 to 6");
-        assertThat(read(table, FileOptions.DEFAULTS.atMost(ReaderRevision.FIRST))).hasSize(4);
+        assertThat(read(table, FileOptions.DEFAULTS.atMost(ReaderRevision.FIRST)))
+                .hasSize(4);
         for (String cell :
                 List.of("Ann\n12, High St\n3, Leeds", "Hi\nwell,yes\nbye,Bo", "Paid\n1,200", "x\n1,a\n2,b\nend")) {
             assertThat(read(utf8("n,text\n1,a\n2,\"" + cell + "\"\n"))).endsWith("1|a", "2|" + cell);
