@@ -135,12 +135,12 @@ final class CdsWarmup {
                 "--data-dir=" + folder.resolve(model + "-run"));
     }
 
-    /** A server on the loopback interface that lists no processes, and has a receipt for any message. */
+    /** A server on the loopback interface that lists no projects, and has a receipt for any message. */
     private static Server gateway(WarmupNetwork network) throws IOException {
         Hash hash = network.genesis.networkId();
         ByteString bytes = Ids.bytes(hash);
         ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(SERVICE);
-        answer(service, "ListProcesses");
+        answer(service, "ListProjects", Empty.getDefaultInstance());
         answer(service, "GetNetwork", network.description());
         answer(service, "GetBlob", network.batchBlob());
         answer(service, "GetAccount", Empty.getDefaultInstance());

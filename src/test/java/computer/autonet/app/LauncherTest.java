@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -125,6 +126,7 @@ class LauncherTest {
                 .inputReader()
                 .lines()
                 .filter(flag -> flag.matches("-Xmx.*|-XX:MaxNewSize.*"))
+                .sorted(Comparator.reverseOrder())
                 .toList();
     }
 
