@@ -328,7 +328,7 @@ class OneProgram(InFolder):
         copy = pickle.loads(pickle.dumps(first.in_memory()))
 
         def predict_and_cancel(event):
-            if event.text.startswith("project"):
+            if event.text.startswith("training   "):
                 with ThreadPoolExecutor() as threads:
                     for result in threads.map(lambda model: model.predict_proba(frame), [first, copy] * 3):
                         pd.testing.assert_frame_equal(result, expected)
@@ -351,7 +351,7 @@ class OneProgram(InFolder):
 class Lifetime(InFolder):
     def test_a_cancelled_training_continues_in_the_same_program(self):
         def cancel(event):
-            if event.text.startswith("project"):
+            if event.text.startswith("training   "):
                 raise KeyboardInterrupt
 
         options, events = {"label": "y", "model": "mlp", "rounds": 4}, []
@@ -393,7 +393,7 @@ os._exit(0)
         self.enterContext(mock.patch.dict(os.environ, JAVA_TOOL_OPTIONS=f"-Djava.io.tmpdir={scratch}"))
 
         def kill(event):
-            if event.text.startswith("project"):
+            if event.text.startswith("training   "):
                 running().kill()
 
         frame = table()
@@ -520,7 +520,6 @@ frame, options = test_training.table(), dict(model="mlp", rounds=12, steps=300, 
         child = int(subprocess.check_output(["pgrep", "-P", str(python.pid)]))
         program = os.pidfd_open(child)
         self.addCleanup(os.close, program)
-        self.project = re.search(rb"project:\w{64}", shown)[0].decode()
         return python, program
 
     def test_ctrl_c_stops_the_program_and_the_same_call_continues(self):
@@ -534,7 +533,6 @@ frame, options = test_training.table(), dict(model="mlp", rounds=12, steps=300, 
         events = []
         options = {"label": "y", "model": "mlp", "rounds": 12, "steps": 300}
         model = autonet.train(table(), progress=events.append, **options)
-        self.assertEqual(model.result["project"], self.project)
         self.assertEqual(len(list(Path(".autonet").glob("train-*"))), 1)
         self.assertIn("resuming", [event.text.partition(" ")[0] for event in events])
         self.assertEqual(len(model.result["rounds"]), 12)

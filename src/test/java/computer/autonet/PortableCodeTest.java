@@ -112,7 +112,7 @@ class PortableCodeTest {
                 new Ban(
                         "use a Java API, or OperatingSystem.requireLinux",
                         "Path.of(\"/proc/self\")",
-                        "terminal/(StandardOutput|OutputFile)|cli/pipe/PipeCall|ml/training/SignalChaining",
+                        "terminal/(output/StandardOutput|OutputFile)|cli/pipe/PipeCall|ml/training/SignalChaining",
                         "Path\\.of\\(\"/(proc|dev|sys|tmp|bin)\\b"),
                 new Ban(
                         "use a Java API, or OperatingSystem.requireLinux",

@@ -101,11 +101,6 @@ public record ProjectReports(NetworkClient client) {
         return matching(report -> true);
     }
 
-    /** Those of one project. */
-    public List<JuryDuty.Case> open(ProcessId project) {
-        return open(List.of(project));
-    }
-
     /** Those of several projects, with one read of the court. */
     public List<JuryDuty.Case> open(Collection<ProcessId> projects) {
         return matching(report -> projects.contains(report.project()));

@@ -15,7 +15,8 @@ import picocli.CommandLine;
 class ScaleBenchmarkTest {
     @Test
     void anUnusableChartIsRefusedBeforeAnythingIsMeasured(@TempDir Path folder) {
-        assertThatThrownBy(() -> bench("yuma", folder.resolve("a.svg"))).hasMessageContaining("--chart without scale");
+        assertThatThrownBy(() -> bench("settle", folder.resolve("a.svg")))
+                .hasMessageContaining("--chart without scale");
         assertThatThrownBy(() -> bench("scale", folder)).hasMessageContaining("cannot be written");
         assertThatThrownBy(() -> bench("scale", folder.resolve("missing/a.svg")))
                 .hasMessageContaining("cannot be written");

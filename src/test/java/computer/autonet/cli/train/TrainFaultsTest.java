@@ -27,16 +27,16 @@ class TrainFaultsTest {
     @Test
     void aKilledRunContinuesToTheSameModel() throws Exception {
         var runs = new TrainRuns(folder);
-        String project;
         try (Forked first = Forked.start(folder.resolve("first.txt"), List.of(), runs.command("killed", JOB))) {
-            project = first.await("project", 90);
             first.await("    2 ", 90);
         }
         assertThat(folder.resolve("killed/model.safetensors")).doesNotExist();
 
+        try (Forked second = Forked.start(folder.resolve("second.txt"), List.of(), runs.command("killed", JOB))) {
+            second.await("resuming", 90);
+        }
         JsonNode resumed = runs.train("killed", JOB);
 
-        assertThat(resumed.get("project").asText()).isEqualTo(project);
         assertThat(resumed.get("rounds"))
                 .isEqualTo(runs.train("undisturbed", JOB).get("rounds"));
     }

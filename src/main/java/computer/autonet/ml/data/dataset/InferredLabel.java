@@ -73,6 +73,7 @@ public record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUs
                 column.name,
                 values.byFrequency().stream()
                         .collect(Collectors.toMap(Occurrence::value, Occurrence::count, Long::sum)),
+                column.profile.present(),
                 options);
         advice.aboutClasses(column.key(), values.byFrequency());
         return new InferredLabel(classes, format, DataSummary.classes(column.name, classes.labels()), values.missing());

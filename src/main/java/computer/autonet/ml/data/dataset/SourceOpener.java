@@ -388,11 +388,6 @@ public final class SourceOpener {
         return images;
     }
 
-    /** The size at which a new model would read these images. */
-    PixelGrid imageGrid(Path path) {
-        return trainingImages(requireImages(path)).grid(options.imageSize());
-    }
-
     private Path requireImages(Path path) {
         DataPath data = resolve(path);
         if (!data.hasImages()) {

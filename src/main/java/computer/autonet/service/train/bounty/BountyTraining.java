@@ -66,12 +66,14 @@ public record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
         Law law = law(session);
         var launcher = new ProjectLauncher(session, owner, listener);
         var payments = new OwnerPayments(session, owner.identity());
-        Optional<BountyOffer> previous = payments.hasProjects()
+        List<BountyOffer> asBefore = payments.hasProjects()
                 ? workflow.importer().earlierReadings(ReaderRevision.FIFTH).stream()
                         .flatMap(reading -> readAsBefore(reading).stream())
-                        .filter(old -> earlier(old, launcher, payments).isPresent())
-                        .findFirst()
-                : Optional.empty();
+                        .toList()
+                : List.of();
+        Optional<BountyOffer> previous = asBefore.stream()
+                .filter(old -> earlier(old, launcher, payments).isPresent())
+                .findFirst();
         Optional<ProcessId> ofPrevious = previous.flatMap(old -> earlier(old, launcher, payments));
         BountyOffer offer = ofPrevious.isPresent() ? previous.orElseThrow() : readOffer();
         // Before the payment, because --test may be unreadable.
@@ -81,7 +83,7 @@ public record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
                 id -> listener.line("resuming   the bounty with the same rows and options; nothing is paid twice"));
         ProcessId project = earlier.orElseGet(() -> {
             session.await(session.client().requireCurrentRules());
-            Stream.concat(Stream.of(offer), previous.stream())
+            Stream.concat(Stream.of(offer), asBefore.stream())
                     .flatMap(read -> payments.projects(read::sharesRowsWith).stream())
                     .forEach(other -> requireSecretRows(launcher, other));
             workflow.requireReplaceable(inputs);

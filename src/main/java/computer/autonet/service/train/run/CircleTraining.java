@@ -142,13 +142,17 @@ final class CircleTraining {
                 .isPresent();
     }
 
-    /** The projects that the proposer's orders have created. */
-    private Stream<ProcessId> orderedProjects() {
+    private Stream<TrainingProposal> ownOrders() {
         return state.proposals().values().stream()
                 .filter(tabled ->
                         tabled.author().equals(proposer) && tabled.title().startsWith(TITLE))
-                .flatMap(tabled -> new TrainingProposal(session, tabled.proposal())
-                        .outcome().flatMap(ProposalState.Closed::created).stream())
+                .map(tabled -> new TrainingProposal(session, tabled.proposal()));
+    }
+
+    /** The projects that the proposer's orders have created. */
+    private Stream<ProcessId> orderedProjects() {
+        return ownOrders()
+                .flatMap(order -> order.outcome().flatMap(ProposalState.Closed::created).stream())
                 .filter(created -> created.kind() == Kind.PROJECT);
     }
 
@@ -158,7 +162,8 @@ final class CircleTraining {
                 .filter(project -> ProjectName.parse(
                                 launcher.awaitCreation(project).terms().name())
                         .mayBelongTo(fingerprint))
-                .forEach(launcher::requireFinished);
+                .forEach(project -> launcher.requireFinished(
+                        project, "proposal create " + circle.brief() + " --title Stop --close-project"));
         boolean waits = settings.has(TrainOption.WAIT_FOR_WORKERS);
         TrainingQuote quote = launcher.quote(order, offer, waits);
         launcher.requireFeasible(quote, waits);
@@ -201,6 +206,14 @@ final class CircleTraining {
                     "your last proposal is undecided",
                     "have it approved or declined, or let another member propose");
         }
+        // An adopted order has no project yet, which would show whether it is this command's.
+        ownOrders().filter(order -> order.outcome().isEmpty()).findFirst().ifPresent(order -> {
+            throw new UserError(
+                    "RUN_UNFINISHED",
+                    "your order " + order.id().brief() + " has not taken effect yet, so nothing was proposed",
+                    "wait for it, or follow it with train --resume "
+                            + order.id().brief());
+        });
         Amount left = state.left(Asset.ATN, session.nowMillis());
         if (!left.covers(cost)) {
             throw new UserError(

@@ -47,6 +47,8 @@ import java.util.stream.IntStream;
 public record FeatureTraining(
         TrainWorkflow workflow, DispatchingTrainer trainer, FeatureOptions options, BatchOrder order) {
     private static final int FIRST_ROWS = 4;
+    private static final String EARLIER_DEFAULTS =
+            "continue it with its command and that release's defaults, such as --max-tokens 128";
 
     /** With this many pieces, the share of rows in the sample stays near the share of pieces. */
     private static final int MIN_PIECES = 128;
@@ -63,7 +65,8 @@ public record FeatureTraining(
         RunFolder.requireNoneUnfinished(
                 RunFolder.entries(options.folder()),
                 prepared.order().fingerprint(),
-                prepared.command(planner.settings()));
+                prepared.command(planner.settings()),
+                run -> EARLIER_DEFAULTS);
         workflow.requireReplaceable(prepared.inputs());
         SavedModel initial = prepared.order().first().initial();
         BaseFunctions.Encoder encoder = BaseFunctions.frozenEncoder(initial)
@@ -108,7 +111,7 @@ public record FeatureTraining(
                     "RUN_UNFINISHED",
                     "an earlier release left a purchase of other features unfinished in " + options.folder()
                             + ", so nothing was paid",
-                    "continue it with its command and that release's defaults, such as --max-tokens 128; or delete its job-* folder");
+                    EARLIER_DEFAULTS + "; or delete its job-* folder");
         }
     }
 

@@ -77,6 +77,10 @@ public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings s
                 offer,
                 settings.title(),
                 Optional.of(offer.commandTag(plain.command(settings))),
+                earlier -> {
+                    launcher.requireFinished(earlier, "project close");
+                    launcher.requireFetched(earlier, workflow.locations());
+                },
                 settings.has(TrainOption.WAIT_FOR_WORKERS));
         plain.inputs()
                 .source()

@@ -41,11 +41,14 @@ import computer.autonet.support.ProgressMeter;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.ReportNotice;
 import computer.autonet.terminal.Session;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Uploads an order and creates its funded projects, exactly once. The trials of a search are funded for their first rung. */
@@ -56,21 +59,25 @@ public record ProjectLauncher(Session session, SigningKey owner, TrainingListene
     /** Returns the project of each job. Projects that exist keep their titles. */
     public List<ProcessId> launch(
             TrainingOrder order, TrainingOffer offer, Optional<String> title, boolean waitsForWorkers) {
-        return launch(order, offer, title, Optional.empty(), waitsForWorkers);
+        return launch(order, offer, title, Optional.empty(), project -> {}, waitsForWorkers);
     }
 
-    /** @param command the fingerprint that new projects get; empty on the embedded network, whose folder has it */
+    /**
+     * @param command the fingerprint that new projects get; empty on the embedded network, whose folder has it
+     * @param guard sees each project that may be the same command's, and throws if a new one must not be paid for
+     */
     List<ProcessId> launch(
             TrainingOrder order,
             TrainingOffer offer,
             Optional<String> title,
             Optional<String> command,
+            Consumer<ProcessId> guard,
             boolean waitsForWorkers) {
         List<String> names = order.names(offer);
         var payments = new OwnerPayments(session, owner.identity());
         List<ProcessId> projects = new ArrayList<>(find(order, names, payments));
         if (projects.isEmpty()) {
-            command.map(payments::possiblyOf).orElse(List.of()).forEach(this::requireFinished);
+            command.map(payments::possiblyOf).orElse(List.of()).forEach(guard);
         }
         Optional<String> used = projects.isEmpty()
                 ? title
@@ -176,16 +183,41 @@ public record ProjectLauncher(Session session, SigningKey owner, TrainingListene
                 .toList();
     }
 
-    /** LEARN-18: refuses a new order while this project, which may be the same command's, still runs. Bounties have their own check. */
-    void requireFinished(ProcessId project) {
+    /**
+     * LEARN-18: refuses a new order while this project, which may be the same command's, still runs. Bounties have their own check.
+     *
+     * @param cancel the command that cancels a project, without the project's id
+     */
+    void requireFinished(ProcessId project, String cancel) {
         if (holds(project, state -> state.terms().bounty().isEmpty() && !(state.stage() instanceof Stage.Complete))) {
+            String finish = isTrial(project)
+                    ? "finish its search with the release that began it"
+                    : "get its model with train --resume " + project.brief();
             throw new UserError(
                     "RUN_UNFINISHED",
                     project
                             + " is unfinished, and an earlier release may have ordered it for this command, so nothing was paid",
-                    "get its model with train --resume " + project.brief() + ", or cancel it with project close "
-                            + project.brief());
+                    finish + ", or cancel it with " + cancel + " " + project.brief());
         }
+    }
+
+    /** LEARN-18: refuses a new order while the model of this project, which was ordered from this folder, was never fetched. */
+    void requireFetched(ProcessId project, TrainWorkflow.Locations locations) {
+        Path note = LaunchNote.of(locations, project).file();
+        if (Files.exists(note)
+                && !RunFolder.hasExport(note.resolveSibling(""), project)
+                && !isTrial(project)
+                && holds(project, state -> state.terms().bounty().isEmpty() && !isAbandoned(state))) {
+            throw new UserError(
+                    "RUN_UNFINISHED",
+                    "the model of " + project
+                            + " was never fetched, and an earlier release may have ordered it for this command, so nothing was paid",
+                    "fetch it with train --resume " + project.brief() + ", or delete " + note);
+        }
+    }
+
+    private boolean isTrial(ProcessId project) {
+        return ProjectName.parse(awaitCreation(project).terms().name()).isTrial();
     }
 
     /** Whether a repeated command continues its project. If not, nothing else would tell of that one's reports or ban (REPORT-10). */

@@ -2,6 +2,7 @@ package computer.autonet.service.train.run;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.port.file.Folders;
 import computer.autonet.port.file.IoFailure;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -41,6 +43,7 @@ record RunFolder(Path path, String job, int rulesVersion, Optional<String> comma
     /** Empty unless the folder holds a run that this release can continue. */
     static Optional<RunFolder> find(Path path) {
         return entries(path).stream()
+                .filter(Files::isRegularFile)
                 .map(file -> MARKER.matcher(String.valueOf(file.getFileName())))
                 .filter(Matcher::matches)
                 .map(marker -> new RunFolder(
@@ -78,6 +81,16 @@ record RunFolder(Path path, String job, int rulesVersion, Optional<String> comma
 
     /** LEARN-18: refuses to begin a job while one of these folders has an unfinished run that may be the same command's. */
     static void requireNoneUnfinished(List<Path> folders, Hash job, Hash command) {
+        requireNoneUnfinished(
+                folders,
+                job,
+                command,
+                path -> "continue it with train --resume " + Program.word(path.toString())
+                        + ", or add that flag to its command");
+    }
+
+    /** @param remedy how to continue the run in a folder */
+    static void requireNoneUnfinished(List<Path> folders, Hash job, Hash command, Function<Path, String> remedy) {
         List<RunFolder> runs =
                 folders.stream().flatMap(folder -> find(folder).stream()).toList();
         if (runs.stream().anyMatch(run -> run.holds(job))) {
@@ -89,8 +102,7 @@ record RunFolder(Path path, String job, int rulesVersion, Optional<String> comma
                         "RUN_UNFINISHED",
                         "the training in " + run.path
                                 + " is unfinished, and an earlier release may have begun it for this command",
-                        "continue it with train --resume " + Program.word(run.path.toString())
-                                + ", or add that flag to its command; or delete its folder");
+                        remedy.apply(run.path) + "; or delete its folder");
             }
         }
     }
@@ -103,6 +115,13 @@ record RunFolder(Path path, String job, int rulesVersion, Optional<String> comma
     boolean isFinished() {
         return entries(path).stream()
                 .anyMatch(file -> String.valueOf(file.getFileName()).startsWith("export-"));
+    }
+
+    /** Whether a project's model was delivered from this folder, or from a run's folder in it. */
+    static boolean hasExport(Path folder, ProcessId project) {
+        return Stream.concat(Stream.of(folder), entries(folder).stream())
+                .anyMatch(run ->
+                        Files.exists(run.resolve("export-" + project.hash().brief())));
     }
 
     /** Each release began its local runs with the next rules version. */

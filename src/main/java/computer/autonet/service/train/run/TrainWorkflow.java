@@ -412,7 +412,7 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
             listener.line("name       %s", ProjectName.display(terms.name()));
         }
         TrainingResult.describe(terms).entrySet().stream()
-                .filter(line -> !local || line.getKey().equals("training"))
+                .filter(line -> !local || Set.of("training", "weights", "rows").contains(line.getKey()))
                 .forEach(line -> listener.line("%-10s %s", line.getKey(), line.getValue()));
         return terms;
     }

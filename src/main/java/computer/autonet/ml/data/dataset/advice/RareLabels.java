@@ -20,11 +20,12 @@ public final class RareLabels {
      * user can decide. A label without letters is a code, and passes.
      *
      * @param counts the rows of each class or tag
+     * @param rows the labelled rows
      */
-    public static void check(String column, Map<String, Long> counts, ReadOptions options) {
+    public static void check(String column, Map<String, Long> counts, long rows, ReadOptions options) {
         int minRows = options.revision().minStoredRows();
         if (!options.revision().has(ReaderFeature.WITHHELD_VALUES)
-                || counts.values().stream().mapToLong(Long::longValue).sum() < MIN_TABLE_ROWS
+                || rows < MIN_TABLE_ROWS
                 || options.categorical().stream().map(Cells::columnKey).anyMatch(Cells.columnKey(column)::equals)) {
             return;
         }

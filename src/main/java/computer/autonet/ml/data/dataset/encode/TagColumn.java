@@ -39,6 +39,7 @@ public final class TagColumn {
     private final ColumnNotes notes;
     private final Map<String, Long> spellings = new TreeMap<>();
     private long missing;
+    private long labelled;
 
     public TagColumn(TableFile table, int index) {
         this.table = table;
@@ -82,7 +83,7 @@ public final class TagColumn {
                     "give at least two tags, as in 'bug;login'");
         }
         String name = table.columns().get(index);
-        RareLabels.check(name, counts, options);
+        RareLabels.check(name, counts, labelled, options);
         notes.report(progress);
         return new InferredLabel(
                 new TagTarget(Cells.columnKey(name), tags, separator, positions.orElse(null)),
@@ -117,6 +118,7 @@ public final class TagColumn {
             missing++;
             return;
         }
+        labelled++;
         if (cell.isEmpty()) {
             notes.add("an empty cell is a row without tags (write NA if they are unknown)", row);
         } else if (separator.equals(TagSyntax.SPACE) && cell.contains(separator)) {
