@@ -444,7 +444,7 @@ class GoldenJournalTest {
 
     private static String name(Class<?> type) {
         return type.getName()
-                .replaceFirst("^computer\\.autonet\\.protocol\\.\\w+\\.", "")
+                .replaceFirst("^computer\\.autonet\\.protocol\\.([a-z]\\w*\\.)+", "")
                 .replace('$', '.');
     }
 

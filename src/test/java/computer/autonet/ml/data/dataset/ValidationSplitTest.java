@@ -3,6 +3,7 @@ package computer.autonet.ml.data.dataset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.api.ParsedFlags;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.split.SplitOptions;
 import computer.autonet.port.training.EncodedExamples;
@@ -70,7 +71,9 @@ class ValidationSplitTest {
     }
 
     private Sides split(Path file, SplitOptions splitting, long seed) {
-        try (var importer = new DataImporter(ReadOptions.labelled("y"), splitting, notes::add)) {
+        // Some tables have classes of a single row, which need consent (DATA-43).
+        ReadOptions options = ParsedFlags.of("--label=y", "--categorical=y").reading();
+        try (var importer = new DataImporter(options, splitting, notes::add)) {
             DataAnalysis analysis = importer.analyze(file, () -> temp);
             ImportedData data = importer.split(analysis, Optional.empty(), seed, 2);
             return new Sides(
