@@ -87,7 +87,10 @@ final class LegacyMandates {
 
     private static String limits(LegacyMessage terms) {
         return " --may "
-                + String.join(",", terms.texts("rights")).replace("RIGHT_", "").toLowerCase(Locale.ROOT)
+                + String.join(",", terms.texts("rights"))
+                        .replace("RIGHT_", "")
+                        .replace("CREATE_PROJECT", "CREATE")
+                        .toLowerCase(Locale.ROOT)
                 + " --depth " + terms.number("depth")
                 + (terms.asset().isAtn() ? "" : " --asset " + terms.asset())
                 + terms.optionalHash("receiver")
