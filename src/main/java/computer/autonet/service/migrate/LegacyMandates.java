@@ -89,8 +89,8 @@ final class LegacyMandates {
         return " --may "
                 + String.join(",", terms.texts("rights"))
                         .replace("RIGHT_", "")
-                        .replace("CREATE_PROJECT", "CREATE")
                         .toLowerCase(Locale.ROOT)
+                        .replace("create_project", "create")
                 + " --depth " + terms.number("depth")
                 + (terms.asset().isAtn() ? "" : " --asset " + terms.asset())
                 + terms.optionalHash("receiver")
