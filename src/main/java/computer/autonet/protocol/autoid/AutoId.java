@@ -35,11 +35,6 @@ public record AutoId(ProcessId tree, String path) {
         return new AutoId(tree, path.substring(0, Math.max(0, path.lastIndexOf('/'))));
     }
 
-    /** Whether the other id is this one or below it. */
-    public boolean includes(AutoId other) {
-        return tree.equals(other.tree) && (other.path + "/").startsWith(path + "/");
-    }
-
     public String spiffeUri(Hash network) {
         return "spiffe://" + network.toHex() + "/" + tree.hash().toHex() + path;
     }

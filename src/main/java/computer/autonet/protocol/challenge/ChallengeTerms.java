@@ -1,11 +1,7 @@
 package computer.autonet.protocol.challenge;
 
 import computer.autonet.base.ProcessId;
-import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.process.Refusal;
-import computer.autonet.protocol.process.RulesFeature;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * How a project's published rounds can be contested (CHAL-01).
@@ -33,10 +29,5 @@ public record ChallengeTerms(ProcessId court, long windowMillis, boolean openDat
     /** How long after a round a stake may still be slashed for it. */
     public long liabilityMillis() {
         return longestWindowMillis() + MAX_TRIAL_MILLIS;
-    }
-
-    /** The refusal of a feature on a network whose rules are too old for it. */
-    public static Optional<Refusal> unlessEnacted(String feature, Law law) {
-        return RulesFeature.CHALLENGES.unlessEnacted(law, feature);
     }
 }

@@ -68,11 +68,6 @@ public record Recipe(
                 .orElse((long) rows * cols);
     }
 
-    /** The multiply-adds of one forward pass; an upper estimate for the built-in networks. */
-    public long forwardCost() {
-        return manifest.map(DeclaredModel::costPerExample).orElse((long) rows * cols * COST_PER_PIXEL);
-    }
-
     /** Whether anybody can build that network. */
     boolean hasModel() {
         if (manifest.isPresent()) {

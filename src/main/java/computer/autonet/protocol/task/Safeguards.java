@@ -4,10 +4,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.Aggregation;
-import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.RulesFeature;
-import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.ProjectTermsValidator;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,10 +54,5 @@ public record Safeguards(
     public Safeguards forTask() {
         return new Safeguards(
                 forcedErrors, aggregation, challenges, List.of(), bounty.map(BountyTerms::withoutColumns));
-    }
-
-    /** Why these cannot be part of the project's terms, if so. Kept for API users; the rules call the validator directly. */
-    public Optional<Refusal> unfit(ProjectTerms terms, Law law) {
-        return new ProjectTermsValidator(terms, law).unfitSafeguards(this);
     }
 }

@@ -36,11 +36,6 @@ public record ReportedProject(
         return isLast(panel) ? panel.ruling(UPHELD, 0) : panel.ruling(DISMISSED, terms.models());
     }
 
-    /** The fees of the last panel. */
-    public Amount fees(CourtTerms terms) {
-        return terms.fee().share(jurors.size(), 1);
-    }
-
     NamedJury jury() {
         return new NamedJury(jurors, voteMillis);
     }

@@ -165,15 +165,6 @@ public final class HttpProxy {
         }
     }
 
-    /** Turns an open connection into a tunnel. It cannot reconnect after a challenge, so it sends a Basic login at once. */
-    public void tunnel(Socket socket, HostPort target, Duration timeout) throws ConnectionProblem {
-        int status =
-                connect(socket, target.authority(), authorization(), timeout).status();
-        if (status / 100 != 2) {
-            throw refusal(status, target.authority());
-        }
-    }
-
     private Socket dial(Dialer dialer) throws ConnectionProblem {
         try {
             return dialer.dial();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import computer.autonet.testkit.Subprocess;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
@@ -52,6 +53,12 @@ class BenchmarksTest {
         assertThat(overlay.get("failedDeliveredPercent").doubleValue()).isEqualTo(100);
         assertThat(overlay.get("oneRouteDeliveredPercent").doubleValue()).isCloseTo(53.07, within(0.01));
         assertThat(overlay.get("redundantDeliveredPercent").doubleValue()).isCloseTo(99.92, within(0.01));
+    }
+
+    @Test
+    @Tag("models")
+    void theLauncherCompilesAndStartsTheBenchmarks() throws Exception {
+        assertThat(Subprocess.output(List.of("./autonet", "bench", "--help"))).contains("submit-grpc");
     }
 
     @Test
