@@ -10,6 +10,7 @@ import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
 import computer.autonet.api.Progress;
 import computer.autonet.api.VerifyOptions;
+import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.ml.folder.ModelStatement;
 import computer.autonet.testkit.LocalModels;
@@ -98,7 +99,7 @@ class ModelFoldersCompatTest {
 
         assertThat(SingleNode.refused(words(command)))
                 .contains("RUN_UNFINISHED", "train --resume " + folder.resolve("journal"));
-        JsonNode result = run(command, "--resume=" + folder.resolve("journal"));
+        JsonNode result = run(command, resuming(release));
 
         assertContains("train", result, command.required("expect"));
         String genesis = Files.readString(Path.of(result.path("export").asText(), "genesis.json"));
@@ -124,14 +125,17 @@ class ModelFoldersCompatTest {
         release.unpack("train-killed", folder);
 
         JsonNode result = new ObjectMapper()
-                .readTree(Printed.by(
-                        "train",
-                        "--resume=" + folder.resolve("journal"),
-                        "--out=" + folder.resolve("model"),
-                        "--json"));
+                .readTree(Printed.by(TrainRuns.words(
+                        "train", List.of(resuming(release)), "--out=" + folder.resolve("model"), "--json")));
 
         assertContains("train", result, command.required("expect"));
         assertThat(result.required("warnings").toString()).contains("may hold identifiers");
+    }
+
+    /** The recorded model of 0.4 has label means of fewer than five rows (DATA-43). */
+    private String[] resuming(Released release) {
+        String resume = "--resume=" + folder.resolve("journal");
+        return release == Released.V0_4 ? new String[] {resume, "--categorical=product"} : new String[] {resume};
     }
 
     /** Recipients keep their folders, so a change to the readers, the arithmetic or the wording of a card must keep this one valid. */

@@ -149,21 +149,24 @@ final class CircleTraining {
                 .map(tabled -> new TrainingProposal(session, tabled.proposal()));
     }
 
-    /** The projects that the proposer's orders have created. */
-    private Stream<ProcessId> orderedProjects() {
-        return ownOrders()
-                .flatMap(order -> order.outcome().flatMap(ProposalState.Closed::created).stream())
-                .filter(created -> created.kind() == Kind.PROJECT);
+    /** LEARN-18: refuses a new order while the project of an earlier one, which may be the same command's, has not delivered. */
+    private void requireDelivered(TrainingProposal order, String fingerprint) {
+        order.outcome()
+                .flatMap(ProposalState.Closed::created)
+                .filter(created -> created.kind() == Kind.PROJECT)
+                .filter(project -> ProjectName.parse(
+                                launcher.awaitCreation(project).terms().name())
+                        .mayBelongTo(fingerprint))
+                .ifPresent(project -> {
+                    launcher.requireFinished(
+                            project, "proposal create " + circle.brief() + " --title Stop --close-project");
+                    launcher.requireFetched(project, order.id(), workflow.locations());
+                });
     }
 
     private TrainingProposal propose(TrainingOrder order, TrainingOffer offer, String suffix, String fingerprint) {
         listener.status("checking the terms");
-        orderedProjects()
-                .filter(project -> ProjectName.parse(
-                                launcher.awaitCreation(project).terms().name())
-                        .mayBelongTo(fingerprint))
-                .forEach(project -> launcher.requireFinished(
-                        project, "proposal create " + circle.brief() + " --title Stop --close-project"));
+        ownOrders().forEach(earlier -> requireDelivered(earlier, fingerprint));
         boolean waits = settings.has(TrainOption.WAIT_FOR_WORKERS);
         TrainingQuote quote = launcher.quote(order, offer, waits);
         launcher.requireFeasible(quote, waits);
@@ -200,20 +203,26 @@ final class CircleTraining {
 
     /** The rules would refuse these only after the upload, or after the vote. */
     private void requireProposable(Amount cost) {
-        if (state.authors().containsKey(proposer)) {
+        // An organisation hears of an adoption only after its delay.
+        boolean open = state.authors().containsKey(proposer);
+        // An adopted order has no project yet, which would show whether it is this command's.
+        Optional<ProcessId> adopted = ownOrders()
+                .filter(order -> open ? order.awaitsDelay() : order.outcome().isEmpty())
+                .map(TrainingProposal::id)
+                .findFirst();
+        if (adopted.isPresent()) {
+            throw new UserError(
+                    "RUN_UNFINISHED",
+                    "your order " + adopted.get().brief() + " has not taken effect yet, so nothing was proposed",
+                    "wait for it, or follow it with train --resume "
+                            + adopted.get().brief());
+        }
+        if (open) {
             throw new UserError(
                     "PROPOSAL_OPEN",
                     "your last proposal is undecided",
                     "have it approved or declined, or let another member propose");
         }
-        // An adopted order has no project yet, which would show whether it is this command's.
-        ownOrders().filter(order -> order.outcome().isEmpty()).findFirst().ifPresent(order -> {
-            throw new UserError(
-                    "RUN_UNFINISHED",
-                    "your order " + order.id().brief() + " has not taken effect yet, so nothing was proposed",
-                    "wait for it, or follow it with train --resume "
-                            + order.id().brief());
-        });
         Amount left = state.left(Asset.ATN, session.nowMillis());
         if (!left.covers(cost)) {
             throw new UserError(

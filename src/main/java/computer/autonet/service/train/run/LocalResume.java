@@ -41,6 +41,14 @@ public final class LocalResume {
                         "NO_SUCH_PROJECT",
                         folder + " holds no training run",
                         "name a train-* folder in .autonet, or the --data-dir of a training"));
+        // FUNC-06: unchecked features may be false, so their rounds must not mix with others, or lose the card's
+        // mention of them.
+        if (run.hasBoughtFeatures()) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "the run in " + folder + " trains on bought features, which --resume does not read",
+                    "repeat the command that began it, with --buy-features and without --resume; it uses the saved features");
+        }
     }
 
     /** With the run's command. It reads the data as the run did, so it can also refit, steer a search, and record its inputs. */
@@ -60,7 +68,7 @@ public final class LocalResume {
                         "the run in " + run.path() + " has other data or options",
                         "repeat its command unchanged, or give --resume without data"));
         prepared.inputs().data().forEach(workflow.listener()::relay);
-        workflow.warnOfStoredValues(prepared.inputs().initial());
+        workflow.checkStoredValues(prepared.inputs().initial());
         return workflow.embedded(prepared, planner);
     }
 

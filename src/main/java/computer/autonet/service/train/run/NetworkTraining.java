@@ -79,7 +79,7 @@ public record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings s
                 Optional.of(offer.commandTag(plain.command(settings))),
                 earlier -> {
                     launcher.requireFinished(earlier, "project close");
-                    launcher.requireFetched(earlier, workflow.locations());
+                    launcher.requireFetched(earlier, earlier, workflow.locations());
                 },
                 settings.has(TrainOption.WAIT_FOR_WORKERS));
         plain.inputs()

@@ -201,9 +201,13 @@ public record ProjectLauncher(Session session, SigningKey owner, TrainingListene
         }
     }
 
-    /** LEARN-18: refuses a new order while the model of this project, which was ordered from this folder, was never fetched. */
-    void requireFetched(ProcessId project, TrainWorkflow.Locations locations) {
-        Path note = LaunchNote.of(locations, project).file();
+    /**
+     * LEARN-18: refuses a new order while the model of this project, which was ordered from this folder, was never fetched.
+     *
+     * @param order what the command created: the project, or the proposal of it
+     */
+    void requireFetched(ProcessId project, ProcessId order, TrainWorkflow.Locations locations) {
+        Path note = LaunchNote.of(locations, order).file();
         if (Files.exists(note)
                 && !RunFolder.hasExport(note.resolveSibling(""), project)
                 && !isTrial(project)
@@ -212,7 +216,7 @@ public record ProjectLauncher(Session session, SigningKey owner, TrainingListene
                     "RUN_UNFINISHED",
                     "the model of " + project
                             + " was never fetched, and an earlier release may have ordered it for this command, so nothing was paid",
-                    "fetch it with train --resume " + project.brief() + ", or delete " + note);
+                    "fetch it with train --resume " + order.brief() + ", or delete " + note);
         }
     }
 

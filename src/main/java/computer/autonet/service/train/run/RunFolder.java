@@ -40,6 +40,9 @@ record RunFolder(Path path, String job, int rulesVersion, Optional<String> comma
     /** The rules version of a run whose marker names none. */
     private static final int FIRST_RULES_VERSION = 2;
 
+    /** An empty file beside the marker. */
+    private static final String BOUGHT_FEATURES = "bought-features";
+
     /** Empty unless the folder holds a run that this release can continue. */
     static Optional<RunFolder> find(Path path) {
         return entries(path).stream()
@@ -109,6 +112,15 @@ record RunFolder(Path path, String job, int rulesVersion, Optional<String> comma
 
     boolean holds(Hash fingerprint) {
         return job.equals(fingerprint.brief());
+    }
+
+    /** Called before the first round that uses bought features. */
+    void markBoughtFeatures() throws IOException {
+        Files.write(path.resolve(BOUGHT_FEATURES), new byte[0]);
+    }
+
+    boolean hasBoughtFeatures() {
+        return Files.exists(path.resolve(BOUGHT_FEATURES));
     }
 
     /** Whether it has delivered its model. */

@@ -9,6 +9,7 @@ import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.data.dataset.advice.InheritedValues;
+import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.evaluation.LinearProbe;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.folder.Provenance;
@@ -212,6 +213,9 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
         Hash job = prepared.order().fingerprint();
         RunFolder run =
                 RunFolder.claim(locations.runFolder(job), job, Optional.of(prepared.command(planner.settings())));
+        if (prepared.inputs().source().flatMap(ModelDelivery.Source::bought).isPresent()) {
+            run.markBoughtFeatures();
+        }
         TrainingOutcome.Trained trained = runEmbedded(prepared, planner, run.path());
         run.trim(prepared.order().models(), listener);
         return trained;
@@ -314,7 +318,7 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
                     "--resume cannot read --test for a project that learns from rewards",
                     "leave it out, or repeat the command that created the project");
         }
-        warnOfStoredValues(initial);
+        checkStoredValues(initial);
         ProjectTerms terms = terms(session, project);
         List<EncodedExamples> validation = ModelDelivery.fetchValidation(session, terms, ciphers.data(), listener);
         ModelDelivery.LocalInputs inputs =
@@ -328,9 +332,10 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
                 .orElse(inputs);
     }
 
-    /** DATA-43. */
-    void warnOfStoredValues(SavedModel initial) {
+    /** DATA-43: refuses the identifiers that a model shows. It does not show how many rows its other categories had. */
+    void checkStoredValues(SavedModel initial) {
         if (InheritedValues.mayStoreRareValues(initial.preprocessing())) {
+            InheritedValues.checkResumed(Preprocessing.from(initial.preprocessing()), importer.options());
             listener.warning(
                     "an earlier release read this table, so the model may hold identifiers and rare values; do not share its folder");
         }

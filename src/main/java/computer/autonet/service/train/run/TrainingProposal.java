@@ -21,6 +21,12 @@ public record TrainingProposal(Session session, ProcessId id) {
         return session.await(session.client().proofs().prove(id, ProposalState.Closed.class, closed -> closed));
     }
 
+    /** Whether the members have adopted it, and its delay is still running. */
+    boolean awaitsDelay() {
+        return session.await(session.client().proofs().prove(id, ProposalState.Adopted.class, adopted -> true))
+                .isPresent();
+    }
+
     /** Waits for the members' decision, and throws unless it has created a project. */
     public ProcessId awaitProject(TrainWorkflow workflow) {
         requireOrder();

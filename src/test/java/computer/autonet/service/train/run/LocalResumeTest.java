@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.api.Autonet;
+import computer.autonet.api.ParsedFlags;
 import computer.autonet.api.TrainOptions;
 import computer.autonet.api.TrainResult;
 import computer.autonet.app.Main;
@@ -13,6 +14,7 @@ import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.plan.JobPlanner;
 import computer.autonet.service.train.plan.PenguinOrders;
@@ -21,6 +23,7 @@ import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -121,6 +124,63 @@ class LocalResumeTest {
 
         assertThatThrownBy(() -> Autonet.train(resuming("model")))
                 .hasMessageContainingAll("DATA_MISSING", "to the command that began it");
+    }
+
+    @Test
+    @Tag("integration")
+    void func06ARunOnBoughtFeaturesNeedsItsCommand() throws Exception {
+        try (var orders = new PenguinOrders()) {
+            TrainWorkflow workflow =
+                    orders.workflow(TrainingListener.NONE, DispatchingTrainer.withThreads(1), folder, Optional.empty());
+            JobPlanner planner = PenguinOrders.flags("--rounds=1", "--steps=2", "--solvers=1");
+            TrainWorkflow.Prepared plain = workflow.prepare(PENGUINS, planner, JobPlanner.Scaling.ON);
+            workflow.embedded(
+                    new TrainWorkflow.Prepared(plain.order(), plain.inputs().with(new BoughtFeatures(2, 1))), planner);
+        }
+
+        for (TrainOptions options : List.of(resuming("other"), penguins("other"))) {
+            assertThatThrownBy(() ->
+                            Autonet.train(options.resume(folder.resolve("run").toString())))
+                    .hasMessageContainingAll("FLAG_INVALID", "with --buy-features and without --resume");
+        }
+    }
+
+    @Test
+    @Tag("integration")
+    void data43AnEarlierModelWithIdentifiersIsSavedOnlyIfAFlagNamesThem() throws IOException {
+        Path data = Files.writeString(
+                folder.resolve("visits.csv"),
+                IntStream.range(0, 300)
+                        .mapToObj(i -> "p" + i % 25 + "@example.org," + i % 50 + ".5,c" + i % 2)
+                        .collect(Collectors.joining("\n", "contact,dose,species\n", "\n")));
+        TrainSettings settings = ParsedFlags.of("--label=species", "--model=trees", "--rounds=1", "--steps=2");
+        Path run = Files.createDirectory(folder.resolve("old-run"));
+        try (var orders = new PenguinOrders()) {
+            TrainWorkflow today =
+                    orders.workflow(TrainingListener.NONE, DispatchingTrainer.withThreads(1), folder, Optional.empty());
+            Hash job = today.silent(today.importer().earlier(ReaderRevision.FIFTH))
+                    .prepare(data, JobPlanner.local(settings), JobPlanner.Scaling.ON)
+                    .order()
+                    .fingerprint();
+            Files.createFile(run.resolve("job-" + job.brief() + "-rules-6"));
+        }
+        TrainOptions command = TrainOptions.of(data)
+                .label("species")
+                .model("trees")
+                .rounds(1)
+                .steps(2)
+                .resume(run.toString());
+
+        List<String> models = new ArrayList<>();
+        for (TrainOptions options : List.of(command, resuming("old"))) {
+            Path out = folder.resolve("out-" + models.size());
+            assertThatThrownBy(() -> Autonet.train(options.out(out))).hasMessageContaining("--categorical contact");
+            assertThat(out).doesNotExist();
+            models.add(Autonet.train(options.out(out).categorical("contact")).hash());
+        }
+
+        assertThat(models.get(1)).isEqualTo(models.get(0));
+        assertThat(Autonet.verify(folder.resolve("out-0"), data).problem()).isEmpty();
     }
 
     @Test
