@@ -556,8 +556,18 @@ class ArchitectureTest {
     static final ArchRule work = only("adapter.work", "port", "base");
 
     @ArchTest
-    static final ArchRule training =
-            only("ml.training", "port", "base", ROOT + "ml.tensor", "ai.djl", "com.sun.jna", "org.tukaani.xz");
+    static final ArchRule training = only(
+            "ml.training",
+            "port",
+            "base",
+            ROOT + "ml.tensor",
+            ROOT + "ml.device",
+            "ai.djl",
+            "com.sun.jna",
+            "org.tukaani.xz");
+
+    @ArchTest
+    static final ArchRule device = only("ml.device", "port", "base", ROOT + "ml.tensor", "com.sun.jna");
 
     @ArchTest
     static final ArchRule tensor = only("ml.tensor", "jdk.incubator.vector", "com.sun.management");
@@ -730,12 +740,12 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule noNodeLoadsAnOpenClDriver = noClasses()
             .that()
-            .resideOutsideOfPackage(ROOT + "ml.training..")
+            .resideOutsideOfPackages(ROOT + "ml.training..", ROOT + "ml.device..")
             .and()
             .haveNameNotMatching(".*[.](EngineOption|DeviceCommand|TrainingRun)")
             .should()
             .dependOnClassesThat()
-            .haveNameMatching(".*[.](DeviceAdmission|OpenClDevice)")
+            .haveNameMatching(".*[.](DeviceAdmission|device[.]Device)")
             .because("a driver can crash its process (DEVICE-06): use a device through a worker");
 
     @ArchTest

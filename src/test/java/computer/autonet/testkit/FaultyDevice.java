@@ -1,12 +1,12 @@
 package computer.autonet.testkit;
 
+import computer.autonet.ml.device.Device;
+import computer.autonet.ml.device.DeviceException;
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.BackendSwitchable;
 import computer.autonet.ml.training.Accelerator;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.ml.training.GuardedDevice;
-import computer.autonet.ml.training.opencl.DeviceException;
-import computer.autonet.ml.training.opencl.OpenClDevice;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
@@ -65,7 +65,7 @@ public final class FaultyDevice implements Accelerator {
 
     @Override
     public boolean supports(ModelManifest manifest) {
-        return OpenClDevice.supports(manifest);
+        return Device.supports(manifest);
     }
 
     @Override

@@ -1,11 +1,11 @@
 package computer.autonet.cli.node;
 
+import computer.autonet.ml.device.Device;
+import computer.autonet.ml.device.DeviceException;
+import computer.autonet.ml.device.DeviceInfo;
+import computer.autonet.ml.device.OperatorComparison;
+import computer.autonet.ml.device.ProductSpeed;
 import computer.autonet.ml.training.DeviceAdmission;
-import computer.autonet.ml.training.opencl.DeviceException;
-import computer.autonet.ml.training.opencl.DeviceInfo;
-import computer.autonet.ml.training.opencl.OpenClDevice;
-import computer.autonet.ml.training.opencl.OperatorComparison;
-import computer.autonet.ml.training.opencl.ProductSpeed;
 import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;
@@ -83,8 +83,8 @@ public final class DeviceCommand implements Runnable {
         report = json
                 ? report.with("memory bytes", info.memoryBytes())
                 : report.with("memory", (info.memoryBytes() >> 20) + " MiB");
-        try (OpenClDevice device = OpenClDevice.open(info)) {
-            OperatorComparison comparison = OperatorComparison.run(device);
+        try (Device device = Device.open(info)) {
+            OperatorComparison comparison = device.compare(Device.Use.TRAINING);
             Optional<ProductSpeed> speed =
                     comparison.exact() ? Optional.of(ProductSpeed.measure(device, 1)) : Optional.empty();
             report = report.with("verdict", comparison.exact() ? "exact" : "inexact");

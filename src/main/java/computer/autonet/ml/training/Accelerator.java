@@ -1,7 +1,7 @@
 package computer.autonet.ml.training;
 
-import computer.autonet.ml.training.opencl.DeviceException;
-import computer.autonet.ml.training.opencl.OpenClDevice;
+import computer.autonet.ml.device.Device;
+import computer.autonet.ml.device.DeviceException;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
 
@@ -18,11 +18,11 @@ public interface Accelerator extends AutoCloseable {
     @Override
     void close();
 
-    static Accelerator of(OpenClDevice device) {
+    static Accelerator of(Device device) {
         return new Accelerator() {
             @Override
             public boolean supports(ModelManifest manifest) {
-                return OpenClDevice.supports(manifest);
+                return Device.supports(manifest);
             }
 
             @Override

@@ -1,10 +1,10 @@
 package computer.autonet.ml.training;
 
-import computer.autonet.ml.training.opencl.DeviceException;
-import computer.autonet.ml.training.opencl.DeviceInfo;
-import computer.autonet.ml.training.opencl.OpenClDevice;
-import computer.autonet.ml.training.opencl.OperatorComparison;
-import computer.autonet.ml.training.opencl.ProductSpeed;
+import computer.autonet.ml.device.Device;
+import computer.autonet.ml.device.DeviceException;
+import computer.autonet.ml.device.DeviceInfo;
+import computer.autonet.ml.device.OperatorComparison;
+import computer.autonet.ml.device.ProductSpeed;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.support.Notice;
 import computer.autonet.support.UserError;
@@ -28,7 +28,7 @@ public final class DeviceAdmission {
     public static List<DeviceInfo> devices(Optional<Integer> number) {
         SignalChaining.require();
         try {
-            return select(OpenClDevice.list(), number);
+            return select(Device.list(true), number);
         } catch (DeviceException e) {
             throw refusal(e);
         }
@@ -83,7 +83,7 @@ public final class DeviceAdmission {
     }
 
     private static double exactSpeed(DeviceInfo info) {
-        try (OpenClDevice device = openExact(info, name(info))) {
+        try (Device device = openExact(info, name(info))) {
             return ProductSpeed.gflopsOf(device);
         } catch (DeviceException e) {
             throw refusal(e);
@@ -98,7 +98,7 @@ public final class DeviceAdmission {
     public static GuardedDevice admit(Optional<Integer> number, Consumer<Notice> notices) {
         DeviceInfo info = fastest(devices(number), DeviceAdmission::exactSpeed, notices);
         String name = name(info);
-        OpenClDevice device;
+        Device device;
         try {
             device = openExact(info, name);
         } catch (DeviceException e) {
@@ -114,10 +114,10 @@ public final class DeviceAdmission {
         return new GuardedDevice(Accelerator.of(device), notices, new SplittableRandom());
     }
 
-    private static OpenClDevice openExact(DeviceInfo info, String name) {
-        OpenClDevice device = OpenClDevice.open(info);
+    private static Device openExact(DeviceInfo info, String name) {
+        Device device = Device.open(info);
         try {
-            OperatorComparison comparison = OperatorComparison.run(device);
+            OperatorComparison comparison = device.compare(Device.Use.TRAINING);
             if (!comparison.exact()) {
                 throw new TrainingException(
                         TrainingException.Reason.NOT_REPRODUCIBLE,

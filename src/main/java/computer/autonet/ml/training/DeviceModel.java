@@ -1,7 +1,7 @@
 package computer.autonet.ml.training;
 
 import computer.autonet.base.CodedException;
-import computer.autonet.ml.training.opencl.DeviceException;
+import computer.autonet.ml.device.DeviceException;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainedSegment;

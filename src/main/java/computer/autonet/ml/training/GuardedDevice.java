@@ -1,6 +1,6 @@
 package computer.autonet.ml.training;
 
-import computer.autonet.ml.training.opencl.DeviceException;
+import computer.autonet.ml.device.DeviceException;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.support.DaemonThreads;

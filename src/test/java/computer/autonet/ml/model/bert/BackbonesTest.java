@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.ml.data.text.TextTokenizer;
+import computer.autonet.ml.device.Device;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.language.LanguageModels;
@@ -17,7 +18,6 @@ import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.training.djl.DjlBackend;
-import computer.autonet.ml.training.opencl.OpenClDevice;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
@@ -108,7 +108,7 @@ class BackbonesTest {
     void trainingGivesTheRecordedHash(TinyCheckpoint tiny, boolean onDevice, String hash) throws IOException {
         tiny.write(folder);
         ModelFamily.Design design = design();
-        assertThat(OpenClDevice.supports(design.manifest())).isEqualTo(onDevice);
+        assertThat(Device.supports(design.manifest())).isEqualTo(onDevice);
         assertThat(new KnownAnswer(design, EXAMPLES, "").compute(new BertFamily(), 2))
                 .startsWith(hash);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.ml.device.Device;
 import computer.autonet.ml.folder.MergedFolder;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.inference.ModelLoader;
@@ -11,7 +12,6 @@ import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.tensor.cpu.TokenDistributions;
-import computer.autonet.ml.training.opencl.OpenClDevice;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.training.EncodedExamples;
@@ -131,7 +131,7 @@ class GemmaTest {
     @CsvSource({"5, true", "6, false"})
     void aDeviceTrainsItOnlyWithinTheWindow(int maxLength, boolean supported) {
         var design = RandomDecoders.fullyAdapted(DecoderShape.of(load().manifest()), texts(maxLength));
-        assertThat(OpenClDevice.supports(design.manifest())).isEqualTo(supported);
+        assertThat(Device.supports(design.manifest())).isEqualTo(supported);
     }
 
     @ParameterizedTest

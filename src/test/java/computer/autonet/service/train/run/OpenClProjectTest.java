@@ -3,9 +3,9 @@ package computer.autonet.service.train.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.ml.device.Device;
+import computer.autonet.ml.device.DeviceInfo;
 import computer.autonet.ml.training.DeviceAdmission;
-import computer.autonet.ml.training.opencl.DeviceInfo;
-import computer.autonet.ml.training.opencl.OpenClDevice;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.testkit.FaultyDevice;
 import computer.autonet.testkit.FaultyDevice.Fault;
@@ -37,7 +37,7 @@ class OpenClProjectTest {
     public static void main(String[] arguments) throws Exception {
         Path folder = Path.of(arguments[0]);
         DeviceInfo info = DeviceAdmission.devices(Optional.empty()).get(0);
-        try (var device = OpenClDevice.open(info);
+        try (var device = Device.open(info);
                 var llama = DeviceProject.llama(folder, "--rounds=2");
                 var bert = DeviceProject.bert(folder)) {
             for (Role role : List.of(Role.SOLVER, Role.COORDINATOR)) {
@@ -59,7 +59,7 @@ class OpenClProjectTest {
     /** The memory estimate is skipped, as if another program had filled the device after admission. */
     private static void assertExhaustedMemoryIsHarmless(DeviceProject project, DeviceInfo info, Role role)
             throws Exception {
-        try (var small = OpenClDevice.open(info, "", 64 << 10)) {
+        try (var small = Device.open(info, "", 64 << 10)) {
             var device = new FaultyDevice(small, Fault.NONE);
 
             assertThat(project.settle(role, device)).isEqualTo(project.settle(each -> project.cpu));

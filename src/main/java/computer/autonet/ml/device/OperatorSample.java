@@ -1,4 +1,4 @@
-package computer.autonet.ml.training.opencl;
+package computer.autonet.ml.device;
 
 import computer.autonet.ml.tensor.DecoderOps;
 import computer.autonet.ml.tensor.FloatMatrix;

@@ -1,4 +1,4 @@
-package computer.autonet.ml.training.opencl;
+package computer.autonet.ml.device;
 
 /**
  * An OpenCL device, as its driver describes it.

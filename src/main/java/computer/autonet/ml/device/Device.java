@@ -1,4 +1,4 @@
-package computer.autonet.ml.training.opencl;
+package computer.autonet.ml.device;
 
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.BackendSwitchable;
@@ -17,7 +17,7 @@ import java.util.function.Function;
  *
  * <p>{@link #list} and {@link #open} load the system's drivers, which may replace the JVM's signal handlers.
  */
-public final class OpenClDevice implements Backend, AutoCloseable {
+public final class Device implements Backend, AutoCloseable {
     /** One part in this many of the memory is left to the driver and the display. */
     private static final int RESERVED_PART = 8;
 
@@ -27,7 +27,7 @@ public final class OpenClDevice implements Backend, AutoCloseable {
     private final DeviceMemory memory;
     private boolean closed;
 
-    OpenClDevice(DeviceInfo info, String source, String buildOptions, long memoryLimit) {
+    Device(DeviceInfo info, String source, String buildOptions, long memoryLimit) {
         InstalledDevice device = InstalledDevice.all().stream()
                 .filter(installed -> installed.info().index() == info.index())
                 .findFirst()
@@ -39,19 +39,42 @@ public final class OpenClDevice implements Backend, AutoCloseable {
         this.memory = new DeviceMemory(queue, usableBytes, info.maxBufferBytes());
     }
 
-    /** The devices of all drivers. Throws NO_DRIVER if there is none. */
-    public static List<DeviceInfo> list() {
+    /** What a device will compute. Training includes inference. */
+    public enum Use {
+        INFERENCE,
+        TRAINING
+    }
+
+    /** Compares the operators of that use with the scalar kernels. */
+    public OperatorComparison compare(Use use) {
+        return OperatorComparison.run(this);
+    }
+
+    public boolean usesTensorCores() {
+        return false;
+    }
+
+    /** The usable memory that no weights and no pages hold. */
+    public synchronized long freeBytes() {
+        return usableBytes - memory.heldBytes();
+    }
+
+    /** The devices of NVIDIA's driver, and then those of the OpenCL drivers if they may be loaded. Throws NO_DRIVER if there is none. */
+    public static List<DeviceInfo> list(boolean openCl) {
+        if (!openCl) {
+            throw new DeviceException(DeviceException.Kind.NO_DRIVER, "no NVIDIA driver is installed");
+        }
         return InstalledDevice.all().stream().map(InstalledDevice::info).toList();
     }
 
     /** Compiles the kernels for a listed device. */
-    public static OpenClDevice open(DeviceInfo info) {
+    public static Device open(DeviceInfo info) {
         return open(info, "", Long.MAX_VALUE);
     }
 
     /** Opens a device with further options for its compiler, and uses at most {@code memoryLimit} bytes of it. */
-    public static OpenClDevice open(DeviceInfo info, String buildOptions, long memoryLimit) {
-        return new OpenClDevice(info, KernelProgram.source(), buildOptions, memoryLimit);
+    public static Device open(DeviceInfo info, String buildOptions, long memoryLimit) {
+        return new Device(info, KernelProgram.source(), buildOptions, memoryLimit);
     }
 
     /** Whether devices can train and evaluate this model. Loads no driver. */

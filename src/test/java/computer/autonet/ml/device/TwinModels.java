@@ -1,4 +1,4 @@
-package computer.autonet.ml.training.opencl;
+package computer.autonet.ml.device;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,7 +14,7 @@ import computer.autonet.port.training.TrainingPoint;
 
 /** A model on the CPU and on a device. */
 record TwinModels(ModelManifest manifest, TrainableModel cpu, TrainableModel placed) {
-    static TwinModels open(OpenClDevice device, ModelFamily.Design design) {
+    static TwinModels open(Device device, ModelFamily.Design design) {
         ModelManifest manifest = design.manifest();
         TrainableModel cpu = ModelFamily.named(manifest.family()).open(manifest, design.frozen(), 1);
         return new TwinModels(manifest, cpu, device.place(manifest, cpu));

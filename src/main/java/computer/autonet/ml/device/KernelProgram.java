@@ -1,4 +1,4 @@
-package computer.autonet.ml.training.opencl;
+package computer.autonet.ml.device;
 
 import com.sun.jna.Memory;
 import com.sun.jna.Pointer;

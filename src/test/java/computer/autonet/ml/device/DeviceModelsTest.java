@@ -1,4 +1,4 @@
-package computer.autonet.ml.training.opencl;
+package computer.autonet.ml.device;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -106,7 +106,7 @@ class DeviceModelsTest {
         return variants;
     }
 
-    private static void assertSameResults(OpenClDevice device, Variant variant) {
+    private static void assertSameResults(Device device, Variant variant) {
         var twins = TwinModels.open(device, variant.design());
         EncodedExamples examples = variant.examples();
         float[] start = FloatMatrix.uniform(1, twins.manifest().parameterCount(), 0.3, new SplittableRandom(1))
@@ -132,8 +132,8 @@ class DeviceModelsTest {
     void everyVariantRunsInExactlyItsEstimatedMemory() throws Exception {
         DriverJvm.run(OpenClDriver.POCL, info -> {
             for (Variant variant : variants()) {
-                long estimate = OpenClDevice.requiredBytes(variant.design().manifest());
-                try (var device = OpenClDevice.open(info, "", estimate)) {
+                long estimate = Device.requiredBytes(variant.design().manifest());
+                try (var device = Device.open(info, "", estimate)) {
                     assertSameResults(device, variant);
                     assertThat(device.counters().heldBytes()).isBetween(estimate / 3, estimate);
                 }
@@ -145,7 +145,7 @@ class DeviceModelsTest {
     void tooLittleMemoryIsRefusedWithItsCauseAndLeavesTheDeviceUsable() throws Exception {
         DriverJvm.run(OpenClDriver.POCL, info -> {
             Variant large = variants().get(0);
-            var device = OpenClDevice.open(info, "", 1 << 20);
+            var device = Device.open(info, "", 1 << 20);
 
             assertThatThrownBy(() -> device.requireRoom(large.design().manifest()))
                     .hasMessageMatching("the model needs \\d+ MiB of device memory, and .+ offers 1");

@@ -1,4 +1,4 @@
-package computer.autonet.ml.training.opencl;
+package computer.autonet.ml.device;
 
 /** A failure of an OpenCL driver or device. The message is the cause alone; the same work can still run on the CPU. */
 public final class DeviceException extends RuntimeException {

@@ -1,10 +1,10 @@
-package computer.autonet.ml.training.opencl;
+package computer.autonet.ml.device;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.ml.training.opencl.OperatorSample.Size;
-import computer.autonet.ml.training.opencl.OperatorSample.Values;
+import computer.autonet.ml.device.OperatorSample.Size;
+import computer.autonet.ml.device.OperatorSample.Values;
 import computer.autonet.testkit.OpenClDriver;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -48,13 +48,13 @@ class DeviceOperatorsTest {
         }
     }
 
-    private static OpenClDevice changed(DeviceInfo info, String right, String wrong) {
+    private static Device changed(DeviceInfo info, String right, String wrong) {
         assertThat(KernelProgram.source()).contains(right);
-        return new OpenClDevice(info, KernelProgram.source().replace(right, wrong), "", Long.MAX_VALUE);
+        return new Device(info, KernelProgram.source().replace(right, wrong), "", Long.MAX_VALUE);
     }
 
     /** One operator's part of the comparison, which saves compiling the other kernels. */
-    private static void assertRefused(OpenClDevice device, String operator) {
+    private static void assertRefused(Device device, String operator) {
         var result = OperatorComparison.run(
                 device.backend(0, OperatorComparison.MAX_CHUNK),
                 List.of(operator),
@@ -100,8 +100,8 @@ class DeviceOperatorsTest {
                 a[a.length - 1 - i] = edges[i / edges.length];
                 b[a.length - 1 - i] = edges[i % edges.length];
             }
-            try (var device = new OpenClDevice(
-                    info, "#undef EXACT_DIVIDE\n" + KernelProgram.source() + PROBE, "", Long.MAX_VALUE)) {
+            try (var device =
+                    new Device(info, "#undef EXACT_DIVIDE\n" + KernelProgram.source() + PROBE, "", Long.MAX_VALUE)) {
                 List<float[]> results = device.withTape(0, tape -> {
                     List<DeviceBuffer> buffers = List.of(tape.upload(a), tape.upload(b));
                     tape.queue().forElements("probe", a.length, buffers);
@@ -143,7 +143,7 @@ class DeviceOperatorsTest {
     @Test
     void aDeviceThatFlushesSubnormalsIsRefused() throws Exception {
         DriverJvm.run(OpenClDriver.POCL, info -> {
-            try (var device = OpenClDevice.open(info, "-cl-denorms-are-zero", Long.MAX_VALUE)) {
+            try (var device = Device.open(info, "-cl-denorms-are-zero", Long.MAX_VALUE)) {
                 assertRefused(device, "add");
             }
         });
@@ -177,7 +177,7 @@ class DeviceOperatorsTest {
     void oclgrindFindsNoRaceAndNoInvalidAccess() throws Exception {
         String findings = DriverJvm.run(OpenClDriver.OCLGRIND, info -> {
             var unrounded = new DeviceInfo(info.index(), "", "", "", "", "", info.memoryBytes(), 0);
-            try (var device = OpenClDevice.open(unrounded)) {
+            try (var device = Device.open(unrounded)) {
                 List<Values> ordinary = List.of(Values.ORDINARY);
                 assertThat(OperatorComparison.run(
                                         device, OperatorSample.OPERATORS, List.of(new Size(5, 34, 67)), ordinary)

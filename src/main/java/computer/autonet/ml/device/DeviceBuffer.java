@@ -1,4 +1,4 @@
-package computer.autonet.ml.training.opencl;
+package computer.autonet.ml.device;
 
 /** A lease of device memory. Using it after its release throws, where the device would silently read another tensor. */
 final class DeviceBuffer {

@@ -1,8 +1,8 @@
-package computer.autonet.ml.training.opencl;
+package computer.autonet.ml.device;
 
+import computer.autonet.ml.device.OperatorSample.Size;
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.cpu.CpuOps;
-import computer.autonet.ml.training.opencl.OperatorSample.Size;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +38,7 @@ public record OperatorComparison(long values, Map<String, Long> differences) {
 
     public static OperatorComparison run(Backend device) {
         return run(
-                device instanceof OpenClDevice opened ? opened.backend(0, MAX_CHUNK) : device,
+                device instanceof Device opened ? opened.backend(0, MAX_CHUNK) : device,
                 OperatorSample.OPERATORS,
                 SIZES,
                 List.of(OperatorSample.Values.values()));

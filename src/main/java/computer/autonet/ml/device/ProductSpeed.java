@@ -1,4 +1,4 @@
-package computer.autonet.ml.training.opencl;
+package computer.autonet.ml.device;
 
 import computer.autonet.ml.tensor.DecoderOps;
 import computer.autonet.ml.tensor.FloatMatrix;
@@ -21,7 +21,7 @@ public record ProductSpeed(double deviceGflops, double cpuGflops) {
     private static final Duration TIMING = Duration.ofSeconds(1);
 
     /** Times each side for about a second, and takes its fastest batch. */
-    public static ProductSpeed measure(OpenClDevice device, int cpuThreads) {
+    public static ProductSpeed measure(Device device, int cpuThreads) {
         FloatMatrix x = operand(ROWS);
         FloatMatrix weight = operand(OUTPUTS);
         var cpu = new CpuOps(cpuThreads);
@@ -30,7 +30,7 @@ public record ProductSpeed(double deviceGflops, double cpuGflops) {
     }
 
     /** Times only the device. */
-    public static double gflopsOf(OpenClDevice device) {
+    public static double gflopsOf(Device device) {
         FloatMatrix x = operand(ROWS);
         return device.withTape(0, tape -> {
             var ops = new DeviceOps(tape, DecoderOps.MAX_LOGITS);

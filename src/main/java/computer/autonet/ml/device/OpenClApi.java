@@ -1,4 +1,4 @@
-package computer.autonet.ml.training.opencl;
+package computer.autonet.ml.device;
 
 import com.sun.jna.Native;
 import com.sun.jna.Platform;

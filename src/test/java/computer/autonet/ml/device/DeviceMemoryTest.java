@@ -1,4 +1,4 @@
-package computer.autonet.ml.training.opencl;
+package computer.autonet.ml.device;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -151,10 +151,10 @@ class DeviceMemoryTest {
                 new ExampleSchema(new ExampleSchema.Tokens(30, 7), new ExampleSchema.Classes(3)), 2, 1);
         var shape = new EncoderShape(2, 10, 2, 27, 30, 7, 1e-12f);
 
-        assertThat(OpenClDevice.supports(
+        assertThat(Device.supports(
                         new BertFamily().withRandomWeights(shape, texts, 2).manifest()))
                 .isTrue();
-        assertThat(OpenClDevice.supports(
+        assertThat(Device.supports(
                         new BertFamily().withRandomWeights(shape, texts, 0).manifest()))
                 .isFalse();
     }

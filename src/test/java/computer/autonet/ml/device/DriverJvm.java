@@ -1,4 +1,4 @@
-package computer.autonet.ml.training.opencl;
+package computer.autonet.ml.device;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,9 +22,9 @@ final class DriverJvm {
 
     private DriverJvm() {}
 
-    static void onDevice(OpenClDriver driver, Body<OpenClDevice> body) throws Exception {
+    static void onDevice(OpenClDriver driver, Body<Device> body) throws Exception {
         run(driver, info -> {
-            try (var device = OpenClDevice.open(info)) {
+            try (var device = Device.open(info)) {
                 body.run(device);
             }
         });
@@ -57,6 +57,6 @@ final class DriverJvm {
     @SuppressWarnings("unchecked") // run wrote this type
     public static void main(String[] arguments) throws Exception {
         ((Body<DeviceInfo>) new ObjectInputStream(System.in).readObject())
-                .run(OpenClDevice.list().get(0));
+                .run(Device.list(true).get(0));
     }
 }

@@ -1,4 +1,4 @@
-package computer.autonet.ml.training.opencl;
+package computer.autonet.ml.device;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,7 +43,7 @@ class DevicePretrainedTest {
         }
     }
 
-    private static TwinModels open(OpenClDevice device, ModelFamily family, Path model, EncodedExamples sample) {
+    private static TwinModels open(Device device, ModelFamily family, Path model, EncodedExamples sample) {
         return TwinModels.open(
                 device,
                 family.design(new ModelFamily.Request(Map.of(), sample, sample.count(), Optional.of(model), 8)));
@@ -79,7 +79,7 @@ class DevicePretrainedTest {
             assertThat(device.counters().bytesUp() - uploaded)
                     .as("bytes uploaded once the weights are there")
                     .isLessThan(1_000_000);
-            System.out.println("estimate " + OpenClDevice.requiredBytes(twins.manifest()) + ", " + device.counters());
+            System.out.println("estimate " + Device.requiredBytes(twins.manifest()) + ", " + device.counters());
         });
     }
 
@@ -102,7 +102,7 @@ class DevicePretrainedTest {
             long reads = after.reads() - before.reads();
             System.out.printf(
                     "%d launches, %d bytes up, %d down in %d reads; %d bytes held, %d required%n",
-                    launches, up, down, reads, after.heldBytes(), OpenClDevice.requiredBytes(twins.manifest()));
+                    launches, up, down, reads, after.heldBytes(), Device.requiredBytes(twins.manifest()));
             assertThat(launches).isBetween(1_000L, 1_699L);
             assertThat(up + down).isLessThan(5_000_000);
             assertThat(reads).isLessThan(3);
