@@ -28,7 +28,9 @@ class Options:
         variables = dict(row.split("=", 1) for row in self._rows("variables"))
         self.environment = {**environment, **variables}
         self.low_priority = self._matches("worker *--low-priority")
-        self.chains_signals = self._matches("device | * --engine[ =][oO][pP][eE][nN][cC][lL]")
+        self.chains_signals = self._matches(
+            "device | bench gpu | * --engine[ =][gG][pP][uU] | * --engine[ =][oO][pP][eE][nN][cC][lL]"
+        )
         if feature >= 24:
             self.flags += ["--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"]
         if feature < 25:

@@ -124,11 +124,11 @@ class Launchers(unittest.TestCase):
         for words in (["train", "my *.csv", "--label=płeć", "", "$(x)"], ["serve"], ["--pipe=1", "--engine=djl"]):
             self.assertEqual(started(self.shell, words), started(self.python, words))
 
-    def test_both_chain_signals_only_for_opencl(self):
+    def test_both_chain_signals_only_for_a_device(self):
         self.write("jre/lib/libjsig.so", "")
         self.write("jre/bin/java", '#!/bin/sh\necho "preloads $LD_PRELOAD"\nexit 7\n')
         for launcher in (self.shell, self.python):
-            for line in ("device check", "train a --engine OpenCL", "--pipe=1 2 --engine=opencl"):
+            for line in ("device check", "train a --engine OpenCL", "serve a --engine gpu", "--pipe=1 2 --engine=opencl"):
                 started = self.start(*launcher, *line.split(), LD_PRELOAD="libm.so.6")
                 self.assertIn("preloads libjsig.so:libm.so.6", started)
             for line in ("node", "worker", "train opencl --engine cpu"):

@@ -18,7 +18,7 @@ from .progress import Listener
 PathLike = str | os.PathLike[str]
 
 # The launcher chooses the JVM's environment by these flags.
-ENGINES = ("--engine=djl", "--engine=opencl")
+ENGINES = ("--engine=djl", "--engine=gpu", "--engine=opencl")
 
 
 @dataclass(frozen=True)

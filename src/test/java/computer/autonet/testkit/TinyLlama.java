@@ -68,7 +68,8 @@ public final class TinyLlama {
         return ModelLoader.cpu(1).generator(LanguageModels.load(write(folder).toString(), note -> {}));
     }
 
-    private static String tokenizer() {
+    /** The content of {@code tokenizer.json}. */
+    public static String tokenizer() {
         ObjectNode vocabulary = JSON.createObjectNode();
         int substitute = 256;
         for (int b = 0; b < 256; b++) {

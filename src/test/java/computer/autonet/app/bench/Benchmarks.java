@@ -47,6 +47,8 @@ import picocli.CommandLine.Parameters;
             "heads        predict with a reranker and a classifier beside ONNX Runtime, 200 rows per",
             "             --seconds; downloads them",
             "embeddings   the same with MiniLM, on 1,000 short and 80 long texts per --seconds",
+            "gpu          predict, serve and a LoRA step with --engine gpu, beside the CPU's bytes and PyTorch's",
+            "             speed; random weights, 30 GB of disk and a card with 40 GB",
             "federation   secure sums on Adult beside Flower's SecAgg+; needs the data",
             "study        a federation's MLP and trees on six tables beside pooled LightGBM; needs the data",
             "explain      SHAP values of trees beside LightGBM's",
@@ -69,7 +71,7 @@ public final class Benchmarks implements Callable<Integer> {
     }
 
     private List<Benchmark> all() {
-        String divided = Stream.of("train", "scale", "federation", "batch")
+        String divided = Stream.of("train", "scale", "federation", "batch", "gpu")
                 .filter(names::contains)
                 .findFirst()
                 .orElse("train");
@@ -85,6 +87,7 @@ public final class Benchmarks implements Callable<Integer> {
                 QuantizedBenchmark.loss(),
                 HeadsBenchmark.HEADS,
                 HeadsBenchmark.EMBEDDINGS,
+                new GpuBenchmark(partsOf.apply("gpu")),
                 new PythonBenchmark(Optional.ofNullable(baseline)),
                 new InstallBenchmark(),
                 new BatchBenchmark(partsOf.apply("batch")),
@@ -113,7 +116,7 @@ public final class Benchmarks implements Callable<Integer> {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "For train: measure only these of language, grpo, onnx, vision, trees, encoder, network, small and large. For scale: of search, rounds, steps and curve. For federation: of local, deployed and many. For batch: a job and its workers, such as embed-8 or generate-16.")
+                    "For train: measure only these of language, grpo, onnx, vision, trees, encoder, network, small and large. For scale: of search, rounds, steps and curve. For federation: of local, deployed and many. For batch: a job and its workers, such as embed-8 or generate-16. For gpu: of bert, bert-int8, minilm, decoder, lora and peers, and tiny for small models.")
     private List<String> parts = new ArrayList<>();
 
     @Option(
@@ -142,6 +145,7 @@ public final class Benchmarks implements Callable<Integer> {
         if (!parts.isEmpty()
                 && !names.contains("scale")
                 && !names.contains("batch")
+                && !names.contains("gpu")
                 && !names.contains("federation")
                 && chosen.stream().noneMatch(TrainingBenchmark.class::isInstance)) {
             throw new UserError("FLAG_INVALID", "--part without train", "add train or scale, or leave it out");
