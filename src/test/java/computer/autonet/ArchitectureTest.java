@@ -742,11 +742,23 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages(ROOT + "ml.training..", ROOT + "ml.device..")
             .and()
-            .haveNameNotMatching(".*[.](EngineOption|DeviceCommand|TrainingRun)")
+            .haveNameNotMatching(".*[.](DeviceCommand|DeviceWorth)")
             .should()
             .dependOnClassesThat()
             .haveNameMatching(".*[.](DeviceAdmission|device[.]Device)")
             .because("a driver can crash its process (DEVICE-06): use a device through a worker");
+
+    @ArchTest
+    static final ArchRule onlyCommandsWithAnEngineAdmitADevice = noClasses()
+            .that()
+            .haveNameNotMatching(".*[.](ModelLoader|EngineOption|WorkerEngine|TrainingRun|SharedModel|InferCall)")
+            .should()
+            .callMethodWhere(DescribedPredicate.describe(
+                    "admits a device",
+                    call -> call.getTarget()
+                            .getFullName()
+                            .matches(".*[.](EngineChoice[.]admit|ModelLoader[.]on[(][^,]*EngineChoice).*")))
+            .because("nodes, jurors and buyers compute on the CPU (DEVICE-06, DEVICE-08)");
 
     @ArchTest
     static final ArchRule nobodyImportsApp = noClasses()

@@ -110,10 +110,10 @@ final class ModeRules {
             Set.of(
                     "AccountCommands",
                     "ChallengeCommand",
-                    "EngineOption",
                     "MarketMembers",
                     "RepeatCommand",
                     "TrainingRun",
+                    "WorkerEngine",
                     "WatchdogCommand"));
 
     private static final Map<String, Set<String>> VERSION_READERS = Map.of(

@@ -2,7 +2,9 @@ package computer.autonet.api;
 
 import computer.autonet.api.report.JobReports;
 import computer.autonet.base.Amount;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.service.batch.BatchOrder;
 import computer.autonet.service.batch.BatchPurchase;
 import computer.autonet.service.batch.FileInference;
@@ -87,13 +89,18 @@ final class InferCall {
         return call.run(() -> {
             InferOptions.require(values.model.isPresent(), "the options are incomplete", "give model");
             FileRequest request = request();
-            JobModel model = JobModel.local(
-                    Path.of(values.model.orElseThrow()),
-                    values.predict.quantization(),
-                    request.use(),
-                    values.threads,
-                    this::progress);
-            return new FileInference(model, request, this::progress).runHere(values.cache);
+            ModelLoader loader = ModelLoader.on(values.predict.computeEngine(), values.threads, this::progress);
+            try {
+                JobModel model = JobModel.local(
+                        Path.of(values.model.orElseThrow()),
+                        values.predict.quantization(),
+                        request.use(),
+                        loader,
+                        this::progress);
+                return new FileInference(model, request, this::progress).runHere(values.cache);
+            } finally {
+                loader.close();
+            }
         });
     }
 
@@ -106,6 +113,10 @@ final class InferCall {
                             && (values.model.isPresent() || values.market.isPresent()),
                     "the options are incomplete",
                     "give gateway, as, and model or market");
+            InferOptions.require(
+                    values.predict.computeEngine().equals(EngineChoice.CPU),
+                    "a purchase is checked on the CPU",
+                    "leave out engine and device");
             var order = new BatchOrder(
                     BatchOrder.Payer.of(values.buyer.orElseThrow()),
                     values.budget,

@@ -3,7 +3,6 @@ package computer.autonet.api;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.service.batch.BatchOrder;
@@ -231,8 +230,8 @@ public final class InferOptions {
         return with(next -> {
             require(
                     options.details().equals(PredictOptions.defaults().details())
-                            && options.computeEngine() == ComputeEngine.CPU,
-                    "explain, interval, threshold and engine do not apply to a batch job",
+                            && options.computeEngine().engine().isExact(),
+                    "explain, interval, threshold and the engine djl do not apply to a batch job",
                     "leave them out");
             next.predict = options;
         });

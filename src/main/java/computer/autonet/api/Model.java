@@ -64,8 +64,12 @@ public final class Model implements AutoCloseable {
     /** Also admits a model that fits in memory only with {@link PredictOptions#quantize}. Pass the same options to {@link #generate}. */
     public static Model loadLanguageModel(String nameOrFolder, PredictOptions options, Consumer<Progress> progress) {
         try (var scope = phases(progress)) {
-            return guard(() -> new Model(new SharedModel(
-                    LanguageModels.load(nameOrFolder, options.quantization(), lines(progress)), Optional.empty())));
+            return guard(() -> {
+                var shared = new SharedModel(
+                        LanguageModels.load(nameOrFolder, options.quantization(), lines(progress)), Optional.empty());
+                var unused = shared.loader(options.computeEngine(), lines(progress));
+                return new Model(shared);
+            });
         }
     }
 
@@ -181,7 +185,7 @@ public final class Model implements AutoCloseable {
     }
 
     /**
-     * Frees a language model's native memory; other models need not be closed. Running calls finish, and later ones throw
+     * Frees a language model's native memory, and any model's GPU; other models need not be closed. Running calls finish, and later ones throw
      * {@link IllegalStateException}.
      */
     @Override

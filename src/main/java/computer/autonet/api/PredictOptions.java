@@ -6,6 +6,7 @@ import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.prediction.DecisionThreshold;
 import computer.autonet.ml.prediction.DetailRequest;
 import computer.autonet.ml.training.ComputeEngine;
+import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.TextGenerator;
@@ -35,6 +36,7 @@ public final class PredictOptions {
         Optional<String> sheet = Optional.empty();
         List<String> keep = List.of();
         ComputeEngine engine = ComputeEngine.CPU;
+        Optional<Integer> device = Optional.empty();
         Quantization quantization = Quantization.NONE;
         boolean keepGoing = false;
         boolean explain = false;
@@ -57,6 +59,7 @@ public final class PredictOptions {
             copy.sheet = sheet;
             copy.keep = keep;
             copy.engine = engine;
+            copy.device = device;
             copy.quantization = quantization;
             copy.keepGoing = keepGoing;
             copy.explain = explain;
@@ -151,9 +154,14 @@ public final class PredictOptions {
         return with(copy -> copy.threshold = Optional.of(new DecisionThreshold(Optional.of(label), probability)));
     }
 
-    /** {@code cpu}, the default, which gives the same bits on every machine, or {@code djl} for PyTorch. */
+    /** {@code cpu}, the default, or {@code gpu}, which give the same bits on every machine, or {@code djl} for PyTorch. See {@link TrainOptions#engine}. */
     public PredictOptions engine(String name) {
         return with(copy -> copy.engine = choice("engine", name, ComputeEngine.values()));
+    }
+
+    /** The GPU, by its number in {@code autonet device check}. Default: the fastest exact one. */
+    public PredictOptions device(int number) {
+        return with(copy -> copy.device = Optional.of(number));
     }
 
     /**
@@ -237,8 +245,8 @@ public final class PredictOptions {
         return details;
     }
 
-    ComputeEngine computeEngine() {
-        return values.engine;
+    EngineChoice computeEngine() {
+        return new EngineChoice(values.engine, values.device);
     }
 
     Quantization quantization() {

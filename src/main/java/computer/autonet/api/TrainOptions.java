@@ -55,14 +55,14 @@ public final class TrainOptions {
     }
 
     /**
-     * {@code cpu}, or the experimental {@code opencl} for LoRA on a GPU. The model does not depend on it. For OpenCL the JVM must
-     * start with the JDK's {@code lib/libjsig.so} in {@code LD_PRELOAD}.
+     * {@code cpu}, or the experimental {@code gpu} for LoRA. The model does not depend on it. Unless the card is NVIDIA's, the JVM
+     * must start with the JDK's {@code lib/libjsig.so} in {@code LD_PRELOAD}.
      */
     public TrainOptions engine(String name) {
         return withAny(TrainOption.ENGINE, name);
     }
 
-    /** The OpenCL device, by its number in {@code autonet device check}. */
+    /** The GPU, by its number in {@code autonet device check}. */
     public TrainOptions device(int number) {
         return with(TrainOption.DEVICE, number);
     }

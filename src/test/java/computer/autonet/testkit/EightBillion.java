@@ -1,23 +1,12 @@
 package computer.autonet.testkit;
 
-import static computer.autonet.support.JsonMappers.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.hub.ModelHub;
-import computer.autonet.ml.weights.StoredTensor;
-import computer.autonet.support.SafetensorsHeader;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
 
 /**
  * A Hugging Face folder in the shape of Llama 3.1 8B: 16 GB of random BF16 weights in four shards, with SmolLM3's tokenizer, which has

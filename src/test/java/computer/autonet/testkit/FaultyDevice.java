@@ -64,6 +64,11 @@ public final class FaultyDevice implements Accelerator {
     }
 
     @Override
+    public Backend backend() {
+        return backend;
+    }
+
+    @Override
     public boolean supports(ModelManifest manifest) {
         return Device.supports(manifest);
     }

@@ -11,6 +11,7 @@ import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.challenge.ChallengeFiler;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.protocol.bridge.BridgeState;
 import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -80,8 +81,8 @@ public final class MarketCommands implements Runnable {
         return new MarketClient(session.client(), session.process(MarketRules.KIND, id));
     }
 
-    static PublishedModels models(CliContext context, int threads, SigningKey reader) {
-        return new PublishedModels(new MarketModelLoader(context.trainer().get(), threads), Optional.of(reader));
+    static PublishedModels models(CliContext context, ModelLoader loader, SigningKey reader) {
+        return new PublishedModels(new MarketModelLoader(context.trainer().get(), loader), Optional.of(reader));
     }
 
     static long share(String flag, String text) {

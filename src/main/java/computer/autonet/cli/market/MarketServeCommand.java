@@ -3,12 +3,14 @@ package computer.autonet.cli.market;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.device.EngineOption;
 import computer.autonet.cli.progress.Stopping;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.market.PublishedModels;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.port.ChainException;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketTerms;
@@ -60,6 +62,9 @@ final class MarketServeCommand implements Callable<Integer> {
 
     @Mixin
     ContractOptions chain = new ContractOptions();
+
+    @Mixin
+    EngineOption compute = new EngineOption();
 
     @Parameters(paramLabel = "ID", description = "The market.")
     String id = "";
@@ -113,9 +118,10 @@ final class MarketServeCommand implements Callable<Integer> {
         Amount perUnit = Parse.amount(price);
         Optional<Amount> chosenStake = Optional.ofNullable(stake).map(Parse::amount);
         SigningKey key = signer.key(context.keyFiles());
-        ExecutorService compute = Executors.newCachedThreadPool();
+        ModelLoader loader = compute.exactLoader(threads, output::progress);
+        ExecutorService requests = Executors.newCachedThreadPool();
         try (Session session = gateway.open(context.connector());
-                PublishedModels models = MarketCommands.models(context, threads, key)) {
+                PublishedModels models = MarketCommands.models(context, loader, key)) {
             MarketClient market = MarketCommands.find(session, id);
             MarketTerms terms = market.terms();
             Optional<ProcessId> accepted = Optional.ofNullable(court)
@@ -140,7 +146,7 @@ final class MarketServeCommand implements Callable<Integer> {
                     capacity,
                     round);
             output.progress("loading the model");
-            try (var provider = new InferenceProvider(market, key, listing, models, compute, this::print)) {
+            try (var provider = new InferenceProvider(market, key, listing, models, requests, this::print)) {
                 if (chain.contract == null) {
                     serve(provider.start(), () -> {});
                 } else {
@@ -158,7 +164,7 @@ final class MarketServeCommand implements Callable<Integer> {
                 }
             }
         } finally {
-            compute.shutdownNow();
+            requests.shutdownNow();
         }
         return 0;
     }

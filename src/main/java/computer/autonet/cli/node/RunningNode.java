@@ -9,6 +9,7 @@ import computer.autonet.engine.awareness.ChainHead;
 import computer.autonet.engine.governance.checkpoint.Certifier;
 import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.engine.work.WorkEngine;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.port.llm.LocalModel;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.Trainer;
@@ -142,7 +143,7 @@ final class RunningNode {
                         sales.get(),
                         AutoMarkets.JuryService.STANDING,
                         node.trainer(),
-                        ThreadsOption.of(config),
+                        ModelLoader.cpu(ThreadsOption.of(config)),
                         console));
             }
             judges = joiner.filter(auto -> !judgeCourts.isEmpty()).map(auto -> judges(auto, work, judgeCourts, data));

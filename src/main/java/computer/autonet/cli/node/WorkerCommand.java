@@ -11,6 +11,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.device.EngineOption;
 import computer.autonet.client.Risk;
 import computer.autonet.client.Timer;
 import computer.autonet.client.Witness;
@@ -230,7 +231,8 @@ public final class WorkerCommand implements Callable<Integer> {
         if (lowPriority && !Boolean.getBoolean("autonet.low-priority")) {
             output.progress("warning: --low-priority needs the autonet launcher; in a container, lower its CPU shares");
         }
-        var trainer = compute.trainer(trainingThreads, console);
+        WorkerEngine.Opened computing = engine().open(trainingThreads, console);
+        var trainer = computing.trainer();
         ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
         var doings = new WorkReporter(console, true);
         var ending = new Ending(console, new AtomicBoolean(), new CompletableFuture<>());
@@ -245,7 +247,7 @@ public final class WorkerCommand implements Callable<Integer> {
         try (var outside = RemoteNode.connect(gateway, past.witness(), seen.trusted(certificate, gateway));
                 past) {
             var client = outside.client();
-            compute.checkProject(() -> client.live()
+            engine().checkProject(() -> client.live()
                     .accept(Risk.DISPLAY)
                     .project(target.orElseThrow())
                     .toCompletableFuture()
@@ -275,7 +277,7 @@ public final class WorkerCommand implements Callable<Integer> {
                                     sales.get(),
                                     AutoMarkets.JuryService.ON_DEMAND,
                                     trainer,
-                                    trainingThreads,
+                                    computing.models(),
                                     console)
                             : null) {
                 var stopped = new AtomicBoolean();
@@ -332,6 +334,10 @@ public final class WorkerCommand implements Callable<Integer> {
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    private WorkerEngine engine() {
+        return new WorkerEngine(compute.choice());
     }
 
     private int checkData(ParticipantConfig job) {
@@ -438,7 +444,7 @@ public final class WorkerCommand implements Callable<Integer> {
 
     private ParticipantConfig job() {
         Role parsed = ParticipantConfig.role(role);
-        compute.checkRole(parsed, auto);
+        engine().checkRole(parsed, auto);
         Stake locked = stake == null ? Stake.USUAL : ParticipantConfig.stake(stake);
         if (auto != project.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "give either --project or --auto");

@@ -33,6 +33,8 @@ final class ListenOptions {
     /** More could exceed a provider's capacity, and would then be refused instead of queued. */
     private static final int MARKET_PARALLEL = 2;
 
+    private static final int MAX_PARALLEL = 64;
+
     @Spec(Spec.Target.MIXEE)
     CommandSpec command = CommandSpec.create();
 
@@ -56,7 +58,7 @@ final class ListenOptions {
             names = "--parallel",
             paramLabel = "N",
             description = "Requests computed at once (default: " + LOCAL_PARALLEL + "; " + MARKET_PARALLEL
-                    + " with --market).")
+                    + " with --market, and " + MAX_PARALLEL + " on a GPU).")
     @Nullable
     Integer parallel;
 
@@ -67,11 +69,12 @@ final class ListenOptions {
     int queue = 32;
 
     /** Checks the flags and the port before the models are loaded, which may take minutes. */
-    ModelServer start(Supplier<List<ServedModel>> models) {
+    ModelServer start(Supplier<List<ServedModel>> models, boolean onDevice) {
         boolean onMarket = new GivenFlags(command).has("--market");
-        int running = Objects.requireNonNullElse(parallel, onMarket ? MARKET_PARALLEL : LOCAL_PARALLEL);
+        int running = Objects.requireNonNullElse(
+                parallel, onMarket ? MARKET_PARALLEL : onDevice ? MAX_PARALLEL : LOCAL_PARALLEL);
         requireRange("--port", port, 0, 65_535);
-        requireRange("--parallel", running, 1, 64);
+        requireRange("--parallel", running, 1, MAX_PARALLEL);
         requireRange("--queue", queue, 1, 1_000);
         Optional<String> key = key();
         return ModelServer.start(

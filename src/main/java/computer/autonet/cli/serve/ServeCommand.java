@@ -1,7 +1,7 @@
 package computer.autonet.cli.serve;
 
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
-import computer.autonet.ml.inference.ModelLoader;
+import computer.autonet.cli.device.EngineOption;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.service.predict.RemoteModel;
@@ -54,6 +54,9 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
 
     @Mixin
     ServeMarketOptions market = new ServeMarketOptions();
+
+    @Mixin
+    EngineOption compute = new EngineOption();
 
     @Parameters(
             paramLabel = "MODEL",
@@ -130,7 +133,8 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
                 .onlyWith(market.id == null ? "--project" : "--market", "--round")
                 .onlyWith("--market", "--as", "--budget", "--max-price", "--provider");
         if (market.id != null) {
-            new GivenFlags(output.command).onlyWith("MODEL or --project", "--quantize", "--threads");
+            new GivenFlags(output.command)
+                    .onlyWith("MODEL or --project", "--quantize", "--threads", "--engine", "--device");
         }
         ListenOptions.requireRange("--threads", threads, 1, MAX_THREADS);
         if (Stream.of(!sources.isEmpty(), project != null, market.id != null)
@@ -149,7 +153,8 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
                     "use folders with different names, and no --name");
         }
         try {
-            ModelServer server = listen.start(this::load);
+            ModelServer server =
+                    listen.start(this::load, compute.choice().engine().usesDevice());
             server.afterClose(() -> market.close(output::progress));
             return server;
         } catch (RuntimeException e) {
@@ -160,7 +165,8 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
 
     private List<ServedModel> load() {
         var texts = new ServedTexts(truncate, alone);
-        var served = new ServedModels(ModelLoader.cpu(threads), quantization, texts, output::progress);
+        var served =
+                new ServedModels(compute.exactLoader(threads, output::progress), quantization, texts, output::progress);
         sources.forEach(source -> models.add(served.among(sources, source).local(nameOf(source), source)));
         if (project != null) {
             try (Session session = gateway.openPatiently(new GrpcConnector())) {

@@ -5,11 +5,13 @@ import computer.autonet.api.PredictOptions;
 import computer.autonet.api.Progress;
 import computer.autonet.api.report.JobReports;
 import computer.autonet.api.report.PredictionReports;
+import computer.autonet.cli.device.EngineOption;
 import computer.autonet.cli.infer.EncoderFlags;
 import computer.autonet.cli.infer.PredictionOptions;
 import computer.autonet.cli.market.CacheFlags;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.prediction.DetailRequest;
-import computer.autonet.ml.training.ComputeEngine;
+import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.service.batch.FileInference;
 import computer.autonet.service.batch.FileRequest;
@@ -38,7 +40,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code autonet predict}: runs a saved model on this machine. */
@@ -72,12 +73,8 @@ public final class PredictCommand implements Callable<Integer> {
     @Mixin
     CacheFlags cache = new CacheFlags();
 
-    @Option(
-            names = "--engine",
-            paramLabel = "NAME",
-            description =
-                    "cpu, which gives the same bits on every machine, or djl for PyTorch (default: ${DEFAULT-VALUE}).")
-    ComputeEngine engine = ComputeEngine.CPU;
+    @Mixin
+    EngineOption compute = new EngineOption();
 
     @Parameters(
             index = "0",
@@ -114,7 +111,9 @@ public final class PredictCommand implements Callable<Integer> {
     /** Checks the flags, and returns those for a prompt. */
     public PredictOptions options() {
         prompting.check(output.command, input != null);
-        PredictOptions options = prompting.options().engine(engine.name());
+        PredictOptions options =
+                prompting.options().engine(compute.choice().engine().name());
+        options = compute.choice().device().map(options::device).orElse(options);
         boolean plain = details.request().isEmpty();
         if (input == null) {
             new GivenFlags(output.command).onlyWith("INPUT", EncoderFlags.NAMES.toArray(String[]::new));
@@ -151,7 +150,9 @@ public final class PredictCommand implements Callable<Integer> {
     /** Runs a loaded model over INPUT, and prints the result. */
     public void predict(SharedModel trained) {
         FileRequest request = request();
-        JobModel model = JobModel.of(trained, prompting.settings.quantization(), Cores.DEFAULT_THREADS);
+        EngineChoice engine = compute.choice();
+        ModelLoader loader = trained.loader(engine, output::progress);
+        JobModel model = JobModel.of(trained, prompting.settings.quantization(), loader);
         boolean plain = !model.generates() && !needsJob();
         if (plain) {
             prompting.refuseSampling(output.command);
@@ -170,12 +171,17 @@ public final class PredictCommand implements Callable<Integer> {
     }
 
     private void predictWithBase() {
-        FileInference.requirePlain(engine, details.request());
+        FileInference.requirePlain(compute.choice(), details.request());
         FileRequest request = request();
-        JobModel model = JobModel.local(
-                folder, prompting.settings.quantization(), request.use(), Cores.DEFAULT_THREADS, output::progress);
-        JobResult result = new FileInference(model, request, output::progress).runHere(cache.settings());
-        output.print(JobReports.of(result), request.output().out());
+        ModelLoader loader = compute.exactLoader(Cores.DEFAULT_THREADS, output::progress);
+        try {
+            JobModel model =
+                    JobModel.local(folder, prompting.settings.quantization(), request.use(), loader, output::progress);
+            JobResult result = new FileInference(model, request, output::progress).runHere(cache.settings());
+            output.print(JobReports.of(result), request.output().out());
+        } finally {
+            loader.close();
+        }
     }
 
     private FileRequest request() {
@@ -201,6 +207,7 @@ public final class PredictCommand implements Callable<Integer> {
             SharedModel trained, Consumer<String> progress, BiConsumer<Predictor.Result, String> results) {
         Quantization quantization = prompting.settings.quantization();
         DetailRequest wanted = details.request();
+        EngineChoice engine = compute.choice();
         var shape = PredictionOutput.Shape.of(trained.predictor(engine, quantization));
         var table = new PredictionTable(shape, false, false, note -> {});
         Function<Predictor.Result, String> json = wanted.isEmpty() && !shape.tags()

@@ -174,7 +174,10 @@ public final class InferenceProvider implements AutoCloseable {
     private MarketOffer offer(int round) {
         var offer = new MarketOffer(listing.price(), listing.capacity(), round, decryption.publicKey());
         MarketClient.requireNone(offer.unfit());
-        batches = models.use(market, round, MarketModel::batches);
+        batches = models.use(market, round, model -> {
+            model.prepare();
+            return model.batches();
+        });
         return offer;
     }
 

@@ -65,6 +65,9 @@ public final class MarketGenerator implements MarketModel {
 
     /** Takes over an open language model, and answers as its {@link GenerationJson#extended} function does. */
     public static MarketModel extended(MarketModel model) {
+        if (model instanceof SpotCheckedModel both) {
+            return both.map(MarketGenerator::extended);
+        }
         var plain = (MarketGenerator) model;
         return new MarketGenerator(plain.generator, true, plain.listsIds);
     }

@@ -11,7 +11,12 @@ import computer.autonet.protocol.learning.Parameters;
 import java.util.List;
 
 /** The market's port for {@link ModelLoader}. It adds the built-in networks, which run on {@code builtIn}. */
-public record MarketModelLoader(ModelPredictor builtIn, int threads) implements MarketModel.Loader {
+public record MarketModelLoader(ModelPredictor builtIn, ModelLoader loader) implements MarketModel.Loader {
+    /** On the CPU. */
+    public MarketModelLoader(ModelPredictor builtIn, int threads) {
+        this(builtIn, ModelLoader.cpu(threads));
+    }
+
     @Override
     public MarketModel load(ModelDefinition definition, Parameters parameters, BlobSource blobs) {
         if (definition instanceof ModelSpec spec) {
@@ -19,7 +24,7 @@ public record MarketModelLoader(ModelPredictor builtIn, int threads) implements 
             builtIn.warmUp().toCompletableFuture().join();
             return builtIn(spec, parameters.toArray());
         }
-        return ModelLoader.cpu(threads).sold((ModelManifest) definition, parameters, blobs);
+        return loader.sold((ModelManifest) definition, parameters, blobs);
     }
 
     private MarketModel builtIn(ModelSpec spec, float[] parameters) {

@@ -7,6 +7,8 @@ import computer.autonet.ml.model.bert.TextHeadModel;
 import computer.autonet.ml.model.vision.ImageHeadModel;
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.training.ComputeEngine;
+import computer.autonet.ml.training.EngineChoice;
+import computer.autonet.ml.training.GuardedDevice;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PretrainedHead;
@@ -18,14 +20,52 @@ import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.protocol.learning.Parameters;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Opens saved models for inference: for a file, a server, a judge or a market. A model gets the quantization of its manifest, and one
- * that cannot run on the back end is refused. Only the CPU gives the same bits on every machine.
+ * that cannot run on the back end is refused. The CPU and a device give the same bits on every machine.
  *
  * @param threads for the work that stays on this machine's processors
+ * @param device present if the back end is a device's. The CPU then takes over from a {@link #generator}, a {@link #sold} function
+ *     and a {@link #failover}
  */
-public record ModelLoader(Backend backend, int threads) {
+public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> device) {
+    public ModelLoader(Backend backend, int threads) {
+        this(backend, threads, Optional.empty());
+    }
+
+    /** Opens and checks a device, if the engine uses one. It stays open until {@link #close}. */
+    public static ModelLoader on(EngineChoice choice, int threads, Consumer<String> progress) {
+        return choice.admitForInference(notice -> progress.accept(notice.line()))
+                .map(device -> on(device, threads))
+                .orElseGet(() -> new ModelLoader(choice.engine().backend(threads), threads));
+    }
+
+    public static ModelLoader on(GuardedDevice device, int threads) {
+        return new ModelLoader(device.backend(), threads, Optional.of(device));
+    }
+
+    /** Frees the device. Models that are still in use continue on the CPU. */
+    public void close() {
+        device.ifPresent(GuardedDevice::close);
+    }
+
+    /** Opens a model that needs no closing, with the CPU behind it. */
+    public <M> Failover<M> failover(Function<ModelLoader, M> open) {
+        Failover<M> models = lazily(open, model -> {});
+        var unused = models.current();
+        return models;
+    }
+
+    private <M> Failover<M> lazily(Function<ModelLoader, M> open, Consumer<M> close) {
+        var plain = new ModelLoader(backend, threads);
+        return Failover.of(
+                device, () -> open.apply(plain), () -> open.apply(device.isPresent() ? cpu(threads) : plain), close);
+    }
+
     public static ModelLoader cpu(int threads) {
         return new ModelLoader(Backend.cpu(threads), threads);
     }
@@ -37,6 +77,10 @@ public record ModelLoader(Backend backend, int threads) {
 
     /** For a model that someone else may have chosen. */
     public TextGenerator generator(SavedModel model, BlobOrigin origin) {
+        if (device.isPresent()) {
+            Failover<TextGenerator> models = lazily(loader -> loader.generator(model, origin), TextGenerator::close);
+            return new FailoverGenerator(models, models.current());
+        }
         return LanguageModels.open(model, backend, threads, origin);
     }
 
@@ -73,7 +117,13 @@ public record ModelLoader(Backend backend, int threads) {
         return sold(download(manifest, parameters, blobs), blobs.origin());
     }
 
+    /** A device gets the model only for its first answer, because a juror needs only the CPU's. */
     private MarketModel sold(SavedModel model, BlobOrigin origin) {
+        if (device.isPresent()) {
+            Failover<MarketModel> models = lazily(loader -> loader.sold(model, origin), MarketModel::close);
+            var unused = models.cpu();
+            return new SpotCheckedModel(models, device.get(), new SpotChecks(System::nanoTime, SpotChecks.PATIENCE));
+        }
         if (LanguageModels.generatesText(model.manifest())) {
             return MarketGenerator.open(model, this, origin);
         }

@@ -204,7 +204,7 @@ public final class LanguageModels {
 
     /** Throws OPTIONS_INVALID unless the engine computes with such weights. */
     public static void requireCompatible(Quantization quantization, ComputeEngine engine) {
-        if (quantization != Quantization.NONE && engine != ComputeEngine.CPU) {
+        if (quantization != Quantization.NONE && !engine.isExact()) {
             throw new UserError(
                     "OPTIONS_INVALID", "--quantize does not work with --engine " + engine, "leave out one of them");
         }

@@ -2,11 +2,16 @@ package computer.autonet.ml.training;
 
 import computer.autonet.ml.device.Device;
 import computer.autonet.ml.device.DeviceException;
+import computer.autonet.ml.tensor.Backend;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
 
 /** A device that should compute the bits of {@code cpu-2}. Its models throw {@link DeviceException} when it fails. */
 public interface Accelerator extends AutoCloseable {
+    /** For inference. */
+    Backend backend();
+
+    /** Whether it trains the model. */
     boolean supports(ModelManifest manifest);
 
     /** Throws unless the model fits the device's memory. It needs no weights. */
@@ -20,6 +25,11 @@ public interface Accelerator extends AutoCloseable {
 
     static Accelerator of(Device device) {
         return new Accelerator() {
+            @Override
+            public Backend backend() {
+                return device;
+            }
+
             @Override
             public boolean supports(ModelManifest manifest) {
                 return Device.supports(manifest);

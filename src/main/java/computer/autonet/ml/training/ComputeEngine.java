@@ -11,11 +11,25 @@ import java.util.Locale;
 public enum ComputeEngine {
     /** Autonet's kernels, which give the same bits everywhere. */
     CPU,
+    /** The same bits on a device: through NVIDIA's driver if it has a card, and otherwise through OpenCL. */
+    GPU,
+    /** As {@link #GPU}, but only through OpenCL. */
+    OPENCL,
     /** PyTorch through DJL, on a GPU if it finds one. Its results cannot be replayed. */
     DJL;
 
+    public boolean usesDevice() {
+        return this == GPU || this == OPENCL;
+    }
+
+    /** Whether its results have the bits of the Java kernels. */
+    public boolean isExact() {
+        return this != DJL;
+    }
+
+    /** The back end of the work that no device takes. */
     public Backend backend(int threads) {
-        return this == CPU ? Backend.cpu(threads) : new DjlBackend(threads);
+        return this == DJL ? new DjlBackend(threads) : Backend.cpu(threads);
     }
 
     /** Moves a model that was just opened to this engine. */

@@ -7,6 +7,7 @@ import computer.autonet.ml.device.OperatorComparison;
 import computer.autonet.ml.device.ProductSpeed;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.support.Notice;
+import computer.autonet.support.OperatingSystem;
 import computer.autonet.support.UserError;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,18 +21,52 @@ import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** Finds OpenCL devices, and admits one only if every operator gives the bits of the Java kernels (DEVICE-01). */
+/** Finds devices, and admits one only if every operator gives the bits of the Java kernels (DEVICE-01). */
 public final class DeviceAdmission {
     private DeviceAdmission() {}
 
     /** Loads the drivers, and returns all devices or the one with that number. Throws if there is none. */
     public static List<DeviceInfo> devices(Optional<Integer> number) {
+        List<DeviceInfo> nvidia = nvidiaCards();
+        boolean enough = number.map(index -> index < nvidia.size()).orElse(!SignalChaining.isLoaded());
+        return select(enough && !nvidia.isEmpty() ? nvidia : all(), number);
+    }
+
+    /** NVIDIA's driver leaves the JVM's signal handlers alone. */
+    private static List<DeviceInfo> nvidiaCards() {
+        OperatingSystem.CURRENT.requireLinux("the GPU engine");
+        try {
+            return Device.list(false);
+        } catch (DeviceException e) {
+            if (e.kind() == DeviceException.Kind.NO_DRIVER) {
+                return List.of();
+            }
+            throw refusal(e);
+        }
+    }
+
+    private static List<DeviceInfo> all() {
         SignalChaining.require();
         try {
-            return select(Device.list(true), number);
+            return Device.list(true);
         } catch (DeviceException e) {
             throw refusal(e);
         }
+    }
+
+    private static List<DeviceInfo> candidates(EngineChoice choice) {
+        if (choice.device().isPresent()) {
+            return devices(choice.device());
+        }
+        List<DeviceInfo> nvidia = nvidiaCards();
+        if (choice.engine() == ComputeEngine.GPU && !nvidia.isEmpty()) {
+            return nvidia;
+        }
+        List<DeviceInfo> all = all();
+        if (all.size() == nvidia.size()) {
+            throw new UserError("FLAG_INVALID", "there is no OpenCL device, but an NVIDIA card", "give --engine gpu");
+        }
+        return all.subList(nvidia.size(), all.size());
     }
 
     static List<DeviceInfo> select(List<DeviceInfo> all, Optional<Integer> number) {
@@ -41,7 +76,7 @@ public final class DeviceAdmission {
         if (selected.isEmpty()) {
             throw new UserError(
                     "FLAG_INVALID",
-                    "there is no OpenCL device " + number.orElseThrow(),
+                    "there is no device " + number.orElseThrow(),
                     all.stream()
                             .map(device -> device.index() + " for " + device.name())
                             .collect(Collectors.joining(", or ", "give --device ", "")));
@@ -83,7 +118,7 @@ public final class DeviceAdmission {
     }
 
     private static double exactSpeed(DeviceInfo info) {
-        try (Device device = openExact(info, name(info))) {
+        try (Device device = openExact(info, Device.Use.INFERENCE)) {
             return ProductSpeed.gflopsOf(device);
         } catch (DeviceException e) {
             throw refusal(e);
@@ -91,37 +126,39 @@ public final class DeviceAdmission {
     }
 
     private static String name(DeviceInfo info) {
-        return "OpenCL device " + info.index() + " (" + info.name() + ", driver " + info.driver() + ")";
+        return "device " + info.index() + " (" + info.name() + ", driver " + info.driver() + ")";
     }
 
     /** Opens and checks a device. No verdict is stored, so each start checks the driver that it has loaded. */
-    public static GuardedDevice admit(Optional<Integer> number, Consumer<Notice> notices) {
-        DeviceInfo info = fastest(devices(number), DeviceAdmission::exactSpeed, notices);
-        String name = name(info);
+    static GuardedDevice admit(EngineChoice choice, Device.Use use, Consumer<Notice> notices) {
+        DeviceInfo info = fastest(candidates(choice), DeviceAdmission::exactSpeed, notices);
         Device device;
         try {
-            device = openExact(info, name);
+            device = openExact(info, use);
         } catch (DeviceException e) {
             throw refusal(e);
         }
-        notices.accept(Notice.note(name + " is exact. This engine is experimental"));
-        notices.accept(
-                Notice.note("the device trains, validates and replays LoRA of Llama-family and BERT-family models;"
-                        + " other work, sampled steps and disputes run on the CPU"));
+        notices.accept(Notice.note(name(info) + " is exact. This engine is experimental"));
+        if (use == Device.Use.TRAINING) {
+            notices.accept(
+                    Notice.note("the device trains, validates and replays LoRA of Llama-family and BERT-family models;"
+                            + " other trainings and all disputes run on the CPU"));
+        }
         if (info.type().equals("CPU")) {
             notices.accept(Notice.note("this device is a CPU, so --engine cpu is probably faster"));
         }
         return new GuardedDevice(Accelerator.of(device), notices, new SplittableRandom());
     }
 
-    private static Device openExact(DeviceInfo info, String name) {
+    private static Device openExact(DeviceInfo info, Device.Use use) {
         Device device = Device.open(info);
         try {
-            OperatorComparison comparison = device.compare(Device.Use.TRAINING);
+            OperatorComparison comparison = device.compare(use);
             if (!comparison.exact()) {
                 throw new TrainingException(
                         TrainingException.Reason.NOT_REPRODUCIBLE,
-                        name + " differs from the Java kernels in " + String.join(", ", comparison.failedOperators()),
+                        name(info) + " differs from the Java kernels in "
+                                + String.join(", ", comparison.failedOperators()),
                         "try another driver or --device, or leave out --engine");
             }
             return device;
@@ -133,7 +170,7 @@ public final class DeviceAdmission {
 
     static TrainingException refusal(DeviceException failure) {
         String remedy = switch (failure.kind()) {
-            case NO_DRIVER -> "install your GPU's OpenCL driver";
+            case NO_DRIVER -> "install your GPU's driver";
             case OUT_OF_MEMORY -> "use a smaller model or a --device with more memory";
             case FAILED -> "try another driver or --device";
         };

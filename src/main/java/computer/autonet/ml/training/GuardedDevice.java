@@ -1,6 +1,8 @@
 package computer.autonet.ml.training;
 
+import computer.autonet.base.CodedException;
 import computer.autonet.ml.device.DeviceException;
+import computer.autonet.ml.tensor.Backend;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.support.DaemonThreads;
@@ -10,9 +12,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** The device of one trainer. Its first fault disables it for good, and the CPU takes over (DEVICE-03). */
+/** The device of one command. Its first fault disables it for good, and the CPU takes over (DEVICE-03). */
 public final class GuardedDevice {
     private final Accelerator device;
     private final Consumer<Notice> notices;
@@ -31,8 +35,59 @@ public final class GuardedDevice {
         return device.supports(manifest);
     }
 
-    boolean isEnabled() {
+    public Backend backend() {
+        return device.backend();
+    }
+
+    public boolean isEnabled() {
         return enabled.get();
+    }
+
+    /** Opens a model on the device, or on the CPU after a fault. One that does not fit is refused, which is no fault (DEVICE-01). */
+    public <M> M open(Supplier<M> onDevice, Supplier<M> onCpu) {
+        return run(
+                () -> {
+                    try {
+                        return onDevice.get();
+                    } catch (DeviceException e) {
+                        throw e.kind() == DeviceException.Kind.OUT_OF_MEMORY ? DeviceAdmission.refusal(e) : e;
+                    }
+                },
+                onCpu,
+                failure -> false);
+    }
+
+    /**
+     * Runs a job on the device. After any fault, also another job's, it starts again on the CPU (DEVICE-03).
+     *
+     * @param suspicious the failures that count only if the CPU has them too
+     */
+    public <T> T run(Supplier<T> onDevice, Supplier<T> onCpu, Predicate<RuntimeException> suspicious) {
+        if (isEnabled()) {
+            try {
+                T result = onDevice.get();
+                if (isEnabled()) {
+                    return result;
+                }
+            } catch (DeviceException fault) {
+                disable(String.valueOf(fault.getMessage()));
+            } catch (RuntimeException failure) {
+                if (isEnabled()) {
+                    return confirm(failure, onCpu, suspicious);
+                }
+            }
+        }
+        return onCpu.get();
+    }
+
+    private <T> T confirm(RuntimeException failure, Supplier<T> onCpu, Predicate<RuntimeException> suspicious) {
+        if (Thread.currentThread().isInterrupted() || !suspicious.test(failure)) {
+            throw failure;
+        }
+        T result = onCpu.get();
+        disable("a job failed only on the device ("
+                + (failure instanceof CodedException coded ? coded.problem() : failure.toString()) + ")");
+        return result;
     }
 
     /** Whether the device works and has room for a supported model. */
@@ -62,8 +117,10 @@ public final class GuardedDevice {
     TrainableModel place(ModelManifest manifest, TrainableModel cpuModel) {
         if (!supports(manifest)) {
             if (familiesOnCpu.add(manifest.family())) {
-                notices.accept(Notice.note("this " + manifest.family()
-                        + " model runs on the CPU: the device takes only LoRA of Llama-family and BERT-family models"));
+                notices.accept(
+                        Notice.note(
+                                "this " + manifest.family()
+                                        + " model runs on the CPU: the device trains only LoRA of Llama-family and BERT-family models"));
             }
             return cpuModel;
         }
@@ -82,7 +139,7 @@ public final class GuardedDevice {
     }
 
     /** Closes the device on another thread, because a call to a driver that has failed may never return. */
-    void disable(String cause) {
+    public void disable(String cause) {
         if (enabled.getAndSet(false)) {
             DaemonThreads.start("autonet-device-close", device::close);
             notices.accept(
@@ -92,7 +149,7 @@ public final class GuardedDevice {
         }
     }
 
-    void close() {
+    public void close() {
         if (enabled.getAndSet(false)) {
             device.close();
         }

@@ -1,7 +1,6 @@
 package computer.autonet.ml.training;
 
 import computer.autonet.port.training.TrainingException;
-import computer.autonet.support.OperatingSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,7 +16,6 @@ final class SignalChaining {
     private SignalChaining() {}
 
     static void require() {
-        OperatingSystem.CURRENT.requireLinux("OpenCL");
         if (!isLoaded()) {
             throw new TrainingException(
                     TrainingException.Reason.ENGINE_UNAVAILABLE,
@@ -27,7 +25,7 @@ final class SignalChaining {
     }
 
     /** LD_PRELOAD itself proves nothing, because the loader skips a file that it cannot load. */
-    private static boolean isLoaded() {
+    static boolean isLoaded() {
         try {
             return Files.readString(Path.of("/proc/self/maps"), StandardCharsets.ISO_8859_1)
                     .contains("/" + LIBRARY);

@@ -69,7 +69,7 @@ record TracedTraining(TrainableModel model, TrainingPlan plan, EncodedExamples e
     /** The time to allow for one step (WORK-25). */
     static Duration stepTime(TrainableModel model, TrainingPlan plan) {
         if (model instanceof DeviceModel device) {
-            return device.time(plan.steps(), (timed, clock) -> timeStep(timed, plan, clock));
+            return device.time(plan.steps(), plan.batch(), (timed, clock) -> timeStep(timed, plan, clock));
         }
         return model instanceof EnvironmentModel rewarded
                 ? rewarded.slowestStep(plan, slowest -> timeStep(slowest, plan, threadClock()))

@@ -44,7 +44,7 @@ final class ValidationTimer {
         var timer = new ValidationTimer(manifest);
         if (model instanceof DeviceModel device) {
             // The size of the validation set is unknown here, so a small one is assumed.
-            return device.time(MAX_EXAMPLES, timer::fastest);
+            return device.time(MAX_EXAMPLES, 1, timer::fastest);
         }
         LongSupplier clock = TracedTraining.threadClock();
         return model instanceof EnvironmentModel rewarded

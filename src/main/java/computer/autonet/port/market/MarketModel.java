@@ -31,6 +31,9 @@ public interface MarketModel extends AutoCloseable {
         }
     }
 
+    /** Puts the model on its device, if it has one. Throws ENGINE_UNAVAILABLE if that cannot run or hold it (DEVICE-01). */
+    default void prepare() {}
+
     /**
      * Computes an answer.
      *
@@ -41,7 +44,7 @@ public interface MarketModel extends AutoCloseable {
 
     /**
      * Computes as much of an answer as it takes to judge an untrusted one. The result is the {@link #answer} if that has the {@code
-     * claimed} bytes. Otherwise it has other bytes, and may be incomplete.
+     * claimed} bytes. Otherwise it has other bytes, and may be incomplete. No device computes it (DEVICE-08).
      */
     default Output recompute(Bytes request, int maxUnits, Bytes claimed, BooleanSupplier cancelled) {
         return answer(request, maxUnits, cancelled);

@@ -94,6 +94,11 @@ public record TrainingPlan(
                 model, seed, other, batch, learningRateMicros, segmentSteps, optimization, levelWeights);
     }
 
+    public TrainingPlan withBatch(int other) {
+        return new TrainingPlan(
+                model, seed, steps, other, learningRateMicros, segmentSteps, optimization, levelWeights);
+    }
+
     public TrainingPlan withSegmentSteps(int other) {
         return new TrainingPlan(model, seed, steps, batch, learningRateMicros, other, optimization, levelWeights);
     }

@@ -11,6 +11,7 @@ import computer.autonet.ml.data.dataset.EncoderInputs;
 import computer.autonet.ml.data.text.InputTokenizer;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.inference.EmbeddingDefaults;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.ml.model.bert.Backbones;
 import computer.autonet.ml.model.bert.BertFamily;
@@ -115,7 +116,11 @@ final class EmbeddingTask implements FileTask, ResultLayout {
                 new MarketFunction.Model(((ModelManifest) model.definition()).withoutSetting(PretrainedHead.SETTING));
         return model.function()
                 .map(local -> new Earlier(
-                        JobModel.of(new LocalFunction(unitLengths, local.blobs()), false, 0, Cores.DEFAULT_THREADS),
+                        JobModel.of(
+                                new LocalFunction(unitLengths, local.blobs()),
+                                false,
+                                0,
+                                ModelLoader.cpu(Cores.DEFAULT_THREADS)),
                         request.withEncoder(request.encoder().withNormalize(true)),
                         "with vectors of length 1"));
     }

@@ -9,8 +9,9 @@ import computer.autonet.engine.batch.RowFailedException;
 import computer.autonet.engine.batch.RowPlan;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.prediction.DetailRequest;
-import computer.autonet.ml.training.ComputeEngine;
+import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFiles;
@@ -67,19 +68,19 @@ public final class FileInference {
     }
 
     /**
-     * Runs a trained model, of which this job's is {@link JobModel#of(SharedModel, Quantization, int)}. Its rows stream through it, unless
+     * Runs a trained model, of which this job's is {@link JobModel#of(SharedModel, Quantization, ModelLoader)}. Its rows stream through it, unless
      * they have to wait on disk: for the columns of failed rows, or for the cache.
      */
-    public JobResult runHere(SharedModel trained, ComputeEngine engine, DetailRequest wanted, CacheSettings cache) {
+    public JobResult runHere(SharedModel trained, EngineChoice engine, DetailRequest wanted, CacheSettings cache) {
         FileTask task = request.task(model, this::note);
         if (!(task instanceof PredictionTask predictions)) {
             requirePlain(engine, wanted);
             return runInPieces(task, cache);
         }
         RowDetails details = trained.details(wanted);
-        if (request.keepGoing() || (engine == ComputeEngine.CPU && keepsAnswers(cache))) {
+        if (request.keepGoing() || (engine.engine().isExact() && keepsAnswers(cache))) {
             FileRequest.refuseIf(
-                    engine != ComputeEngine.CPU, "--engine does not apply to --keep-going", "leave out one");
+                    !engine.engine().isExact(), "--engine djl does not apply to --keep-going", "leave out one");
             predictions.addDetails(details);
             return runInPieces(task, cache);
         }
@@ -95,10 +96,10 @@ public final class FileInference {
     }
 
     /** Refuses what only a trained model's predictions offer. */
-    public static void requirePlain(ComputeEngine engine, DetailRequest wanted) {
+    public static void requirePlain(EngineChoice engine, DetailRequest wanted) {
         FileRequest.refuseIf(
-                !wanted.isEmpty() || engine != ComputeEngine.CPU,
-                "--explain, --interval, --threshold and --engine do not apply to prompts, pretrained encoders or --embed",
+                !wanted.isEmpty() || !engine.engine().isExact(),
+                "--explain, --interval, --threshold and --engine djl do not apply to prompts, pretrained encoders or --embed",
                 "leave them out");
     }
 
@@ -142,8 +143,9 @@ public final class FileInference {
             // A row of a table is computed in less time than its answer is kept.
             boolean cheap = model.definition().schema().input() instanceof ExampleSchema.Features;
             AnswerFolder folder = cheap ? settings.computed().disabled() : settings.computed();
-            try (var cache =
-                            new AnswerCache(folder, RowIdentities.of(model).within("local"), source -> true, progress);
+            // A faulty device must not spoil what the CPU computes later.
+            String origin = model.onDevice() ? "device" : "local";
+            try (var cache = new AnswerCache(folder, RowIdentities.of(model).within(origin), source -> true, progress);
                     var plan = new RowPlan(rows, cache);
                     var local = new LocalPieces(plan.wanted(), task.format(), answering.local())) {
                 RowReuse.describe(plan, rows, cache).ifPresent(progress);

@@ -46,6 +46,7 @@ import java.util.function.Supplier;
  * @param published whether its files come from the network
  * @param takesPieces false at a market that takes only JSON
  * @param training known only for the folder of a trained model
+ * @param onDevice whether {@code local} computes on a GPU
  */
 public record JobModel(
         ModelDefinition definition,
@@ -56,7 +57,8 @@ public record JobModel(
         boolean takesPieces,
         Supplier<Map<String, byte[]>> preprocessing,
         Supplier<MarketModel> local,
-        TrainingColumns training) {
+        TrainingColumns training,
+        boolean onDevice) {
     public JobModel(
             ModelDefinition definition,
             Hash id,
@@ -66,20 +68,30 @@ public record JobModel(
             boolean takesPieces,
             Supplier<Map<String, byte[]>> preprocessing,
             Supplier<MarketModel> local) {
-        this(definition, id, round, function, published, takesPieces, preprocessing, local, TrainingColumns.UNKNOWN);
+        this(
+                definition,
+                id,
+                round,
+                function,
+                published,
+                takesPieces,
+                preprocessing,
+                local,
+                TrainingColumns.UNKNOWN,
+                false);
     }
 
     /** A trained model's folder or archive, or a pretrained base by its name or folder. {@code use} selects an encoder's function. */
     public static JobModel local(
-            Path source, Quantization quantization, EncoderUse use, int threads, Consumer<String> progress) {
+            Path source, Quantization quantization, EncoderUse use, ModelLoader loader, Consumer<String> progress) {
         if (namesBase(source)) {
-            return of(base(source, quantization, use, progress), false, 0, threads);
+            return of(base(source, quantization, use, progress), false, 0, loader);
         }
-        return of(SharedModel.read(source), quantization, threads);
+        return of(SharedModel.read(source), quantization, loader);
     }
 
     /** A trained model that is loaded already. */
-    public static JobModel of(SharedModel trained, Quantization quantization, int threads) {
+    public static JobModel of(SharedModel trained, Quantization quantization, ModelLoader loader) {
         SavedModel saved = quantization.apply(trained.saved());
         return new JobModel(
                 saved.manifest(),
@@ -89,8 +101,9 @@ public record JobModel(
                 false,
                 true,
                 saved::preprocessing,
-                () -> ModelLoader.cpu(threads).sold(saved),
-                trained.training());
+                () -> loader.sold(saved),
+                trained.training(),
+                loader.device().isPresent());
     }
 
     /** A name that the Hub cannot supply may be a mistyped folder, and fails with that code. */
@@ -133,7 +146,7 @@ public record JobModel(
     }
 
     /** {@code round} is 0 for a base. */
-    static JobModel of(LocalFunction local, boolean published, int round, int threads) {
+    static JobModel of(LocalFunction local, boolean published, int round, ModelLoader loader) {
         if (!(local.function() instanceof MarketFunction.Model model)) {
             throw CliException.users("MODEL_UNSUPPORTED", "the function is a program, not a model", "use program map");
         }
@@ -154,8 +167,10 @@ public record JobModel(
                 () -> Interruptibly.join(local.blobs().readAll(manifest.preprocessing())),
                 () -> {
                     requireHeap(manifest);
-                    return ModelLoader.cpu(threads).sold(manifest, model.parameters(local.blobs()), local.blobs());
-                });
+                    return loader.sold(manifest, model.parameters(local.blobs()), local.blobs());
+                },
+                TrainingColumns.UNKNOWN,
+                loader.device().isPresent());
     }
 
     static void requireHeap(ModelDefinition definition) {

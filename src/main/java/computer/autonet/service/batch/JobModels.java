@@ -72,7 +72,7 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
         if (sold.equals(given.function())) {
             return given;
         }
-        JobModel packed = JobModel.of(sold.orElseThrow(), false, given.round(), threads);
+        JobModel packed = JobModel.of(sold.orElseThrow(), false, given.round(), ModelLoader.cpu(threads));
         return new JobModel(
                 packed.definition(),
                 packed.id(),
@@ -91,7 +91,8 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
     private JobModel named(String name, int round, Quantization quantization, EncoderUse use) {
         if (!name.matches("project:.*|[0-9a-f]{4,64}")
                 || PathNames.existing(name).isPresent()) {
-            return JobModel.of(BaseFunctions.of(name, quantization, use, purchase.progress()), false, 0, threads);
+            return JobModel.of(
+                    BaseFunctions.of(name, quantization, use, purchase.progress()), false, 0, ModelLoader.cpu(threads));
         }
         if (name.matches("[0-9a-f]{64}")
                 && session()
@@ -128,7 +129,7 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
     private JobModel onNetwork(MarketFunction function, int round) {
         BlobSource files = blob -> CompletableFuture.completedFuture(
                 session().awaitTransfer(session().client().getBlob(blob.id(), blob.size())));
-        return JobModel.of(new LocalFunction(function, function.cached(files)), true, round, threads);
+        return JobModel.of(new LocalFunction(function, function.cached(files)), true, round, ModelLoader.cpu(threads));
     }
 
     private JobModel soldAt(MarketClient market, int wanted) {

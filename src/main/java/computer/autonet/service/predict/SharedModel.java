@@ -3,12 +3,13 @@ package computer.autonet.service.predict;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.folder.EarlierRefit;
 import computer.autonet.ml.folder.ModelFolder;
+import computer.autonet.ml.inference.Failover;
 import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.prediction.DetailRequest;
 import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.ml.prediction.PredictionAnnotator;
-import computer.autonet.ml.training.ComputeEngine;
+import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFiles;
@@ -30,11 +31,7 @@ import java.util.function.Function;
 public final class SharedModel implements AutoCloseable {
     private static final int THREADS = Cores.DEFAULT_THREADS;
 
-    private record Arithmetic(ComputeEngine engine, Quantization quantization) {
-        ModelLoader loader() {
-            return new ModelLoader(engine.backend(THREADS), THREADS);
-        }
-    }
+    private record Arithmetic(EngineChoice engine, Quantization quantization) {}
 
     private final SavedModel saved;
     private final PredictionAnnotator annotator;
@@ -46,8 +43,12 @@ public final class SharedModel implements AutoCloseable {
 
     private final Map<Arithmetic, Predictor> predictors = new HashMap<>();
     private final Map<Arithmetic, TextGenerator> generators = new HashMap<>();
+    private final Map<EngineChoice, ModelLoader> loaders = new HashMap<>();
     private int generations;
     private boolean closed;
+
+    /** A device outlives the call that opened it, so its notices go to the latest caller. */
+    private volatile Consumer<String> notices = line -> {};
 
     /** @param folder empty for a language model that was loaded by name */
     public SharedModel(SavedModel saved, Optional<Path> folder) {
@@ -71,13 +72,14 @@ public final class SharedModel implements AutoCloseable {
 
     /** Streams the predictions with the requested details. Each call has its own readers and tokenizer. */
     public void predict(
-            ComputeEngine engine,
+            EngineChoice engine,
             Quantization quantization,
             ModelFiles.InputFile input,
             DetailRequest request,
             Consumer<String> progress,
             Consumer<Predictor.Result> results) {
         Predictor.requireKeepable(input.keep(), saved.manifest().schema().input() instanceof ExampleSchema.Pixels);
+        var unused = loader(engine, progress);
         Predictor predictor = predictor(engine, quantization);
         details(request).predict(predictor, input, progress, results);
     }
@@ -91,7 +93,20 @@ public final class SharedModel implements AutoCloseable {
                         narrowIntervals && request.interval().isPresent());
     }
 
-    public Predictor predictor(ComputeEngine engine, Quantization quantization) {
+    /** Opens and checks the engine's device on first use. It stays open with this model. */
+    public ModelLoader loader(EngineChoice engine, Consumer<String> progress) {
+        notices = progress;
+        return loader(engine);
+    }
+
+    private ModelLoader loader(EngineChoice engine) {
+        return Cancellation.locked(lock, () -> {
+            requireOpen();
+            return loaders.computeIfAbsent(engine, key -> ModelLoader.on(key, THREADS, line -> notices.accept(line)));
+        });
+    }
+
+    public Predictor predictor(EngineChoice engine, Quantization quantization) {
         // A language model is refused for its input, not for its quantization.
         boolean generates = LanguageModels.generatesText(saved.manifest());
         var arithmetic = new Arithmetic(engine, generates ? Quantization.NONE : quantization);
@@ -102,21 +117,22 @@ public final class SharedModel implements AutoCloseable {
     }
 
     private Predictor open(Arithmetic arithmetic) {
-        TrainableModel model = arithmetic.loader().predictor(arithmetic.quantization.apply(saved));
+        Failover<TrainableModel> models =
+                loader(arithmetic.engine).failover(loader -> loader.predictor(arithmetic.quantization.apply(saved)));
         float[] parameters = saved.parameters().toArray();
         return new Predictor(
                 saved.manifest(),
                 saved.preprocessing(),
                 training,
-                inputs -> Cancellation.locked(lock, () -> model.predict(parameters, inputs)));
+                inputs -> Cancellation.locked(lock, () -> models.apply(model -> model.predict(parameters, inputs))));
     }
 
     /** Keeps the generator open while {@code work} runs. Concurrent generations are computed as one batch. */
-    public <T> T withGenerator(ComputeEngine engine, Quantization quantization, Function<TextGenerator, T> work) {
+    public <T> T withGenerator(EngineChoice engine, Quantization quantization, Function<TextGenerator, T> work) {
         TextGenerator generator = Cancellation.locked(lock, () -> {
             requireOpen();
             TextGenerator opened = generators.computeIfAbsent(
-                    new Arithmetic(engine, quantization), key -> key.loader().generator(quantization.apply(saved)));
+                    new Arithmetic(engine, quantization), key -> loader(engine).generator(quantization.apply(saved)));
             generations++;
             return opened;
         });
@@ -155,6 +171,8 @@ public final class SharedModel implements AutoCloseable {
                 generators.values().forEach(TextGenerator::close);
                 generators.clear();
                 predictors.clear();
+                loaders.values().forEach(ModelLoader::close);
+                loaders.clear();
             }
         } finally {
             lock.unlock();

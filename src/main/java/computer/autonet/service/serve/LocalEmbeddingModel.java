@@ -2,13 +2,14 @@ package computer.autonet.service.serve;
 
 import computer.autonet.ml.data.text.SentenceTokenizer;
 import computer.autonet.ml.inference.EmbeddingDefaults;
+import computer.autonet.ml.inference.Failover;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import java.util.List;
 import java.util.Map;
 
 /** Embeds texts in this process. */
 final class LocalEmbeddingModel implements EmbeddingModel {
-    private final SentenceEncoder encoder;
+    private final Failover<SentenceEncoder> encoder;
     private final Object modelLock;
     private final SentenceTokenizer tokenizer;
     private final EmbeddingDefaults defaults;
@@ -17,7 +18,7 @@ final class LocalEmbeddingModel implements EmbeddingModel {
 
     /** {@code modelLock} guards the encoder's weights, which a classifier may share. */
     LocalEmbeddingModel(
-            SentenceEncoder encoder,
+            Failover<SentenceEncoder> encoder,
             Map<String, byte[]> preprocessing,
             Object modelLock,
             boolean normalizes,
@@ -26,13 +27,13 @@ final class LocalEmbeddingModel implements EmbeddingModel {
         this.accepted = accepted;
         this.encoder = encoder;
         this.modelLock = modelLock;
-        this.tokenizer = new SentenceTokenizer(preprocessing, encoder.maxTokens());
+        this.tokenizer = new SentenceTokenizer(preprocessing, encoder.current().maxTokens());
         this.defaults = EmbeddingDefaults.from(preprocessing);
     }
 
     @Override
     public int width() {
-        return encoder.width();
+        return encoder.current().width();
     }
 
     @Override
@@ -48,12 +49,12 @@ final class LocalEmbeddingModel implements EmbeddingModel {
     @Override
     public Result embed(List<String> texts, Runnable beforeBatch) {
         List<int[]> sequences = accepted.encode(tokenizer, texts);
-        if (!sequences.stream().allMatch(encoder::reads)) {
+        if (!sequences.stream().allMatch(encoder.current()::reads)) {
             throw ApiError.invalid("input", "a text with at least one token, and none outside the model's vocabulary");
         }
         synchronized (modelLock) {
             return new Result(
-                    encoder.embed(sequences, normalizes, beforeBatch),
+                    encoder.apply(open -> open.embed(sequences, normalizes, beforeBatch)),
                     sequences.stream().mapToInt(ids -> ids.length).sum());
         }
     }

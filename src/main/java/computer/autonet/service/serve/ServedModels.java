@@ -6,11 +6,13 @@ import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.inference.EmbeddingDefaults;
 import computer.autonet.ml.inference.EmbeddingNotes;
 import computer.autonet.ml.inference.EncoderUse;
+import computer.autonet.ml.inference.Failover;
 import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.inference.PretrainedHeads;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import computer.autonet.ml.model.bert.SentenceSettings;
+import computer.autonet.ml.model.bert.TextHeadModel;
 import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.market.PretrainedHead;
@@ -95,7 +97,8 @@ public record ServedModels(
     }
 
     private ServedModel embeddings(String name, PretrainedModel pretrained) {
-        SentenceEncoder encoder = loader.sentenceEncoder(pretrained.folder(), quantization);
+        Failover<SentenceEncoder> encoder =
+                loader.failover(each -> each.sentenceEncoder(pretrained.folder(), quantization));
         SentenceSettings declared = SentenceSettings.read(pretrained.folder());
         boolean normalizes = EmbeddingNotes.normalizes(declared, EncoderUse.OWN_JOB);
         EmbeddingNotes.forServer(declared).forEach(progress);
@@ -109,7 +112,7 @@ public record ServedModels(
 
     /** The encoder under the head embeds as well. */
     private ServedModel withHead(String name, SavedModel saved, PretrainedModel pretrained) {
-        var model = loader.textHead(saved);
+        Failover<TextHeadModel> model = loader.failover(each -> each.textHead(saved));
         Optional<ServedTextHead> head = PretrainedHead.of(saved.manifest())
                 .filter(PretrainedHead.SEQUENCE::equals)
                 .map(kind -> new ServedTextHead(saved, model, texts));
@@ -120,7 +123,8 @@ public record ServedModels(
         return new ServedModel(
                 name,
                 Optional.empty(),
-                Optional.of(new LocalEmbeddingModel(model.embeddings(), pretrained.textFiles(), model, true, texts)),
+                Optional.of(new LocalEmbeddingModel(
+                        model.map(TextHeadModel::embeddings), pretrained.textFiles(), model, true, texts)),
                 head.map(ServedTextHead::predictions),
                 head,
                 false);
@@ -157,17 +161,20 @@ public record ServedModels(
         if (LanguageModels.generatesText(saved.manifest())) {
             return ServedModel.of(name, new LocalCompletionModel(loader.generator(quantization.apply(saved))));
         }
-        TrainableModel model = loader.predictor(quantization.apply(saved));
+        Failover<TrainableModel> model = loader.failover(each -> each.predictor(quantization.apply(saved)));
         float[] parameters = saved.parameters().toArray();
         PredictionModel predictions =
                 PredictionModel.of(new Predictor(saved.manifest(), saved.preprocessing(), training, inputs -> {
                     synchronized (model) {
-                        return model.predict(parameters, inputs);
+                        return model.apply(open -> open.predict(parameters, inputs));
                     }
                 }));
-        Optional<EmbeddingModel> embeddings = SentenceEncoder.of(model, parameters, loader.threads())
+        Failover<Optional<SentenceEncoder>> encoders =
+                model.map(open -> SentenceEncoder.of(open, parameters, loader.threads()));
+        Optional<EmbeddingModel> embeddings = encoders.current()
                 .filter(encoder -> saved.preprocessing().containsKey(ModelHub.TOKENIZER))
-                .map(encoder -> new LocalEmbeddingModel(encoder, saved.preprocessing(), model, true, texts));
+                .map(encoder -> new LocalEmbeddingModel(
+                        encoders.map(Optional::orElseThrow), saved.preprocessing(), model, true, texts));
         return new ServedModel(name, Optional.empty(), embeddings, Optional.of(predictions));
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.dataset.EncoderInputs;
 import computer.autonet.ml.data.dataset.TextInputs;
 import computer.autonet.ml.data.text.InputTokenizer;
+import computer.autonet.ml.inference.Failover;
 import computer.autonet.ml.inference.PretrainedHeads;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.bert.TextHeadModel;
@@ -24,14 +25,14 @@ import java.util.stream.Stream;
 final class ServedTextHead implements AutoCloseable {
     private static final int LISTED_INPUTS = 10;
 
-    private final TextHeadModel model;
+    private final Failover<TextHeadModel> model;
     private final ExampleSchema schema;
     private final List<String> labels;
     private final InputTokenizer tokenizer;
     private final ServedTexts accepted;
 
     /** {@code model} is also the lock on its weights. */
-    ServedTextHead(SavedModel saved, TextHeadModel model, ServedTexts accepted) {
+    ServedTextHead(SavedModel saved, Failover<TextHeadModel> model, ServedTexts accepted) {
         this.accepted = accepted;
         this.model = model;
         schema = saved.manifest().schema();
@@ -143,8 +144,8 @@ final class ServedTextHead implements AutoCloseable {
 
     private List<float[]> predict(List<InputTokenizer.Tokenized> inputs, Runnable beforeBatch) {
         synchronized (model) {
-            return model.predict(
-                    inputs.stream().map(InputTokenizer.Tokenized::input).toList(), beforeBatch);
+            return model.apply(open -> open.predict(
+                    inputs.stream().map(InputTokenizer.Tokenized::input).toList(), beforeBatch));
         }
     }
 

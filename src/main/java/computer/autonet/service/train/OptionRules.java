@@ -3,6 +3,7 @@ package computer.autonet.service.train;
 import computer.autonet.ml.data.tasks.TaskSplit;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.model.llama.grpo.GrpoSettings;
+import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.port.environment.Environment;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
@@ -162,14 +163,16 @@ public record OptionRules(TrainSettings settings) {
     }
 
     private void checkEngine() {
-        if (settings.get(TrainOption.ENGINE) == TrainingEngine.CPU) {
-            refuse(List.of(TrainOption.DEVICE), "applies only to --engine opencl", "add that, or leave it out");
+        if (settings.get(TrainOption.ENGINE) == ComputeEngine.CPU) {
+            refuse(List.of(TrainOption.DEVICE), "applies only to --engine gpu", "add that, or leave it out");
+        } else if (!settings.get(TrainOption.ENGINE).isExact()) {
+            throw new UserError("FLAG_INVALID", "a training with --engine djl cannot be replayed", "give cpu or gpu");
         } else if (settings.has(TrainOption.ESTIMATE)) {
             throw new UserError("FLAG_INVALID", "--estimate times only the CPU", "leave out --engine");
         } else if (settings.isRemote()) {
             throw new UserError(
                     "FLAG_INVALID",
-                    "--engine opencl applies only to a local run, because a network's workers choose their own engines",
+                    "--engine applies only to a local run, because a network's workers choose their own engines",
                     "leave it out, and set deadlines for faster workers with --worker-speed");
         }
     }

@@ -7,6 +7,8 @@ import computer.autonet.ml.data.dataset.split.SplitChoice;
 import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.ml.model.llama.grpo.GrpoSettings;
 import computer.autonet.ml.selection.ClassWeighting;
+import computer.autonet.ml.training.ComputeEngine;
+import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.port.environment.Environment;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.learning.Aggregation;
@@ -105,19 +107,15 @@ public final class TrainOption<T> {
                     Integer.class,
                     "Threads for training. Default: one per core, at most 8.")
             .orElse(Cores.DEFAULT_THREADS);
-    public static final TrainOption<TrainingEngine> ENGINE = value(
+    public static final TrainOption<ComputeEngine> ENGINE = value(
                     Topic.GENERAL,
                     "--engine",
                     "NAME",
-                    TrainingEngine.class,
-                    "cpu, or opencl for LoRA on a GPU (experimental); both give the same model (default: {default}).")
-            .orElse(TrainingEngine.CPU);
-    public static final TrainOption<Integer> DEVICE = value(
-            Topic.GENERAL,
-            "--device",
-            "N",
-            Integer.class,
-            "With --engine opencl: a number from device check. Default: the fastest exact device.");
+                    ComputeEngine.class,
+                    "cpu, or gpu for LoRA on a GPU (experimental); both give the same model (default: {default}).")
+            .orElse(ComputeEngine.CPU);
+    public static final TrainOption<Integer> DEVICE =
+            value(Topic.GENERAL, "--device", "N", Integer.class, EngineChoice.DEVICE_HELP);
     public static final TrainOption<Boolean> ESTIMATE = toggle(
                     Topic.GENERAL, "--estimate", "Only print the expected time, cost and upload. Nothing is spent.")
             .fixed();

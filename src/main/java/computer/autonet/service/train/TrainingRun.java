@@ -4,8 +4,8 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.ml.data.dataset.DataImporter;
-import computer.autonet.ml.training.DeviceAdmission;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.ml.training.GuardedDevice;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.proposal.ProposalRules;
@@ -117,11 +117,12 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
     }
 
     private Optional<GuardedDevice> device() {
-        if (settings.get(TrainOption.ENGINE) == TrainingEngine.CPU) {
+        if (!settings.get(TrainOption.ENGINE).usesDevice()) {
             return Optional.empty();
         }
         listener.status("checking the device");
-        return Optional.of(DeviceAdmission.admit(settings.find(TrainOption.DEVICE), listener::notice));
+        return new EngineChoice(settings.get(TrainOption.ENGINE), settings.find(TrainOption.DEVICE))
+                .admitForTraining(listener::notice);
     }
 
     private Session connect() {

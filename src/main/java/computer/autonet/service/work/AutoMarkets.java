@@ -9,6 +9,7 @@ import computer.autonet.engine.market.ModelPool;
 import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.engine.work.training.replay.RoundAuditor;
 import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.inference.ReferenceSpeed;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.support.DaemonThreads;
@@ -50,7 +51,7 @@ public final class AutoMarkets implements AutoCloseable {
     private final JuryService service;
     private final Console console;
     private final NetworkClient client;
-    private final int threads;
+    private final ModelLoader loader;
     private final ModelPool models;
     private final AutoSeller seller;
     private final AutoJury jury;
@@ -65,16 +66,16 @@ public final class AutoMarkets implements AutoCloseable {
             SellerPolicy policy,
             JuryService service,
             Trainer trainer,
-            int threads,
+            ModelLoader loader,
             Console console) {
         this.policy = policy;
         this.service = service;
         this.console = console;
         MachineStakes stakes = joiner.stakesAt(policy.court());
-        this.threads = threads;
+        this.loader = loader;
         client = stakes.client();
         models = new ModelPool(
-                new MarketModelLoader(trainer, threads), Runtime.getRuntime().maxMemory(), requests);
+                new MarketModelLoader(trainer, loader), Runtime.getRuntime().maxMemory(), requests);
         seller = new AutoSeller(client, stakes, policy, models, requests, console);
         joiner.scanRarelyWhile(seller::isBusy);
         jury = new AutoJury(
@@ -121,7 +122,8 @@ public final class AutoMarkets implements AutoCloseable {
                 failure -> report("juror", failure));
         PeriodicTasks.repeat(timer, Duration.ZERO, PAUSE, seller::turn, failure -> report("seller", failure));
         if (service == JuryService.ON_DEMAND) {
-            var unused = CompletableFuture.supplyAsync(() -> ReferenceSpeed.rowsPerSecond(threads, TIMING), requests)
+            var unused = CompletableFuture.supplyAsync(
+                            () -> ReferenceSpeed.rowsPerSecond(loader.threads(), TIMING), requests)
                     .thenAcceptBoth(
                             client.law(),
                             (speed, law) -> HourlyPay.of(speed, policy, law).print(console))

@@ -78,10 +78,12 @@ final class GpuBenchmark implements Benchmark {
         var commands = new GpuCommands(scratch);
         for (String part : parts) {
             switch (part) {
-                case "bert" -> embed(commands, new Texts("bert", GpuModels.BERT_BASE, 2_000 * seconds, 128, 128), "none");
+                case "bert" ->
+                    embed(commands, new Texts("bert", GpuModels.BERT_BASE, 2_000 * seconds, 128, 128), "none");
                 case "bert-int8" ->
                     embed(commands, new Texts("bertInt8", GpuModels.BERT_BASE, 5_000 * seconds, 128, 128), "int8");
-                case "minilm" -> embed(commands, new Texts("minilm", GpuModels.MINILM, 100_000 * seconds, 8, 24), "none");
+                case "minilm" ->
+                    embed(commands, new Texts("minilm", GpuModels.MINILM, 100_000 * seconds, 8, 24), "none");
                 case "decoder" -> generate(commands, tiny ? GpuModels.TINY_DECODER : GpuModels.LLAMA_8B);
                 case "lora" -> train(scratch, tiny ? GpuModels.TINY_DECODER : GpuModels.SMOLLM2_1_7B);
                 default -> {}
@@ -172,7 +174,9 @@ final class GpuBenchmark implements Benchmark {
             batch.join();
             put("decoderSameBytes", same);
             put("oneStreamTokensPerSecond", rate(server, requests(random, 1, 16, replyTokens), "completion_tokens"));
-            put("streamsTokensPerSecond", rate(server, requests(random, streams, 16, replyTokens), "completion_tokens"));
+            put(
+                    "streamsTokensPerSecond",
+                    rate(server, requests(random, streams, 16, replyTokens), "completion_tokens"));
             put("promptTokensPerSecond", rate(server, requests(random, prompts, promptTokens, 1), "prompt_tokens"));
         }
         peer("decoder", "generate", model, streams, replyTokens, prompts, promptTokens);
@@ -187,7 +191,9 @@ final class GpuBenchmark implements Benchmark {
     /** A letter is a token. */
     private static ObjectNode request(SplittableRandom random, int promptTokens, int replyTokens) {
         return JSON.createObjectNode()
-                .put("prompt", new String(random.ints(promptTokens, 'a', 'z' + 1).toArray(), 0, promptTokens))
+                .put(
+                        "prompt",
+                        new String(random.ints(promptTokens, 'a', 'z' + 1).toArray(), 0, promptTokens))
                 .put("max_tokens", replyTokens)
                 .put("temperature", 0);
     }

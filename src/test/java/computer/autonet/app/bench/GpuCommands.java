@@ -25,7 +25,8 @@ record GpuCommands(Path scratch) {
         /** The answer of {@code /v1/completions}. */
         JsonNode complete(ObjectNode request) {
             try {
-                URLConnection call = URI.create(url).resolve("/v1/completions").toURL().openConnection();
+                URLConnection call =
+                        URI.create(url).resolve("/v1/completions").toURL().openConnection();
                 call.setDoOutput(true);
                 call.setRequestProperty("Content-Type", "application/json");
                 JSON.writeValue(call.getOutputStream(), request.deepCopy().put("model", "m"));

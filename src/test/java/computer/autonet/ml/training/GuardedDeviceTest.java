@@ -89,7 +89,7 @@ class GuardedDeviceTest {
 
         assertAllJobsAreRight(device.trainer(() -> random.nextLong(3) << 32).withBlobs(WEIGHTS));
 
-        assertThat(device.steps).hasValue(PLAN.steps());
+        assertThat(device.steps.get()).isBetween(PLAN.steps() + 1, PLAN.steps() + 3);
         assertThat(device.notices).isEmpty();
     }
 
@@ -115,12 +115,12 @@ class GuardedDeviceTest {
     }
 
     @Test
-    void aSampledStepRevealsAnIsolatedFault() {
-        FaultyDevice device = device(Fault.FLIPPED_BIT);
+    void aDrawnSegmentRevealsAFaultBeforeTheLastStep() {
+        FaultyDevice device = device(Fault.WRONG_STEPS);
 
         assertAllJobsAreRight(device.trainer(EVERYTHING).withBlobs(WEIGHTS));
 
-        assertThat(device.warnings()).singleElement().asString().contains("step 1 differs");
+        assertThat(device.warnings()).singleElement().asString().contains("step 4 differs");
     }
 
     @Test
@@ -234,7 +234,7 @@ class GuardedDeviceTest {
         assertThatThrownBy(() -> Autonet.train(options.engine("opencl"), event -> {}))
                 .hasMessageContainingAll("ENGINE_UNAVAILABLE", "LD_PRELOAD=", "libjsig.so");
         assertThatThrownBy(() -> Autonet.train(options.device(0), event -> {}))
-                .hasMessageContaining("only to --engine opencl");
+                .hasMessageContaining("only to --engine gpu");
         assertThatThrownBy(() -> Autonet.train(options.engine("opencl").budget("1"), event -> {}))
                 .hasMessageContaining("only to a local run");
     }

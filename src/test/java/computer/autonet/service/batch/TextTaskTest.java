@@ -10,6 +10,7 @@ import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.inference.MarketJson;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.Pieces;
 import computer.autonet.port.training.ModelFiles;
@@ -49,7 +50,7 @@ class TextTaskTest {
     @BeforeAll
     static void write() throws IOException {
         tiny = TinyLlama.write(folder.resolve("tiny"));
-        model = JobModel.local(tiny, Quantization.NONE, EncoderUse.OWN_JOB, 1, line -> {});
+        model = JobModel.local(tiny, Quantization.NONE, EncoderUse.OWN_JOB, ModelLoader.cpu(1), line -> {});
     }
 
     private static Path file(String name, String content) throws IOException {
@@ -187,7 +188,7 @@ class TextTaskTest {
                 ScriptedLlama.write(folder.resolve("agent"), List.of("Hm"), List.of()),
                 Quantization.NONE,
                 EncoderUse.OWN_JOB,
-                1,
+                ModelLoader.cpu(1),
                 line -> {});
         String chat = """
                 {'tools':[{'type':'function','function':{'name':'f','parameters':{'type':'object','properties':{'b':{},'a':{'maximum':2}}}}}],\

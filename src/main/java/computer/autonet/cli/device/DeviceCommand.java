@@ -1,4 +1,4 @@
-package computer.autonet.cli.node;
+package computer.autonet.cli.device;
 
 import computer.autonet.ml.device.Device;
 import computer.autonet.ml.device.DeviceException;

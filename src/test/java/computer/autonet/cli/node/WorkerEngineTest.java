@@ -3,14 +3,15 @@ package computer.autonet.cli.node;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.engine.work.Town;
+import computer.autonet.ml.training.ComputeEngine;
+import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.protocol.role.Role;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
 
-class EngineOptionTest {
-    private final EngineOption option = CommandLine.populateCommand(new EngineOption(), "--engine", "djl");
+class WorkerEngineTest {
+    private final WorkerEngine option = new WorkerEngine(new EngineChoice(ComputeEngine.DJL));
 
     @Test
     void onlyASolverOfOneProjectMayUseDjl() {
@@ -23,7 +24,7 @@ class EngineOptionTest {
     @CsvSource({"false, replays", "true, built-in network"})
     void aProjectThatNeedsExactBitsIsRefused(boolean privateData, String cause) {
         try (var town = new Town(1, 3, 3, privateData)) {
-            new EngineOption().checkProject(town::state);
+            new WorkerEngine(EngineChoice.CPU).checkProject(town::state);
             assertThatThrownBy(() -> option.checkProject(town::state)).hasMessageContaining(cause);
         }
     }

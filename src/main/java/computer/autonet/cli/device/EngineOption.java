@@ -1,0 +1,36 @@
+package computer.autonet.cli.device;
+
+import computer.autonet.ml.inference.ModelLoader;
+import computer.autonet.ml.training.ComputeEngine;
+import computer.autonet.ml.training.EngineChoice;
+import computer.autonet.support.UserError;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flags {@code --engine} and {@code --device}. */
+public final class EngineOption {
+    @Option(
+            names = "--engine",
+            paramLabel = "NAME",
+            description =
+                    "cpu, or gpu (experimental), which gives the same bits. djl is PyTorch, whose bits differ: only for predict, and for a solver in a project with --private-data (default: ${DEFAULT-VALUE}).")
+    ComputeEngine engine = ComputeEngine.CPU;
+
+    @Option(names = "--device", paramLabel = "N", description = EngineChoice.DEVICE_HELP)
+    @Nullable
+    Integer device;
+
+    public EngineChoice choice() {
+        return new EngineChoice(engine, Optional.ofNullable(device)).checked();
+    }
+
+    /** For a command whose answers must have the CPU's bits. It opens and checks a device, if one is asked for. */
+    public ModelLoader exactLoader(int threads, Consumer<String> progress) {
+        if (!engine.isExact()) {
+            throw new UserError("FLAG_INVALID", "--engine djl does not give the CPU's bits", "give cpu or gpu");
+        }
+        return ModelLoader.on(choice(), threads, progress);
+    }
+}
