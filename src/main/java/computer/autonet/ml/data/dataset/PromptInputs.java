@@ -16,6 +16,7 @@ import computer.autonet.ml.data.table.TextLines;
 import computer.autonet.port.training.ModelFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads the prompts of a file: its lines, one column, a template over its columns, or records as training reads them. */
@@ -71,30 +74,89 @@ public final class PromptInputs {
             return;
         }
         TableFile table = TableFile.open(file, own);
-        Map<String, Integer> columns = new HashMap<>();
-        for (String name : template.names()) {
-            table.find(name).ifPresent(column -> columns.put(name, column));
-            if (!columns.containsKey(name) && !constants.containsKey(name)) {
-                throw new DataException(
-                        DataException.Reason.COLUMN_UNKNOWN,
-                        "the template names " + Cells.quote(name) + ", but " + table.name() + " has no such column",
-                        "name one of " + Cells.list(table.columns()) + ", or write \\{" + name + "} for that text");
-            }
-        }
-        if (columns.isEmpty()) {
+        Set<String> parents = parentKeys(table);
+        Predicate<String> isField = name -> table.find(name).isPresent() || parents.contains(Cells.columnKey(name));
+        PromptTemplate bound = template.withColumns(isField);
+        List<String> fields = bound.names().stream()
+                .filter(name -> table.find(name).isPresent() || !constants.containsKey(name))
+                .toList();
+        fields.stream().filter(isField.negate()).findFirst().ifPresent(name -> {
+            throw unknownField(table, name);
+        });
+        if (fields.isEmpty()) {
             throw new DataException(
                     DataException.Reason.OPTIONS_INVALID,
                     "the template names no column, so all prompts would be equal",
                     "put one of " + Cells.list(table.columns()) + " in braces");
         }
+        List<String> nested = fields.stream()
+                .filter(name -> parents.contains(Cells.columnKey(name)))
+                .toList();
+        if (!nested.isEmpty()) {
+            table.keepNesting();
+        }
         forEachRow(table, row -> {
-            long empty = columns.values().stream()
-                    .filter(column -> cell(row, column).isBlank())
+            Map<String, String> values = new HashMap<>(constants);
+            fields.forEach(name -> values.put(name, nested.contains(name) ? whole(table, row, name) : cell(table, row, name)));
+            long empty = fields.stream()
+                    .filter(name -> values.getOrDefault(name, "").isBlank())
                     .count();
-            String text = template.fill(name ->
-                    columns.containsKey(name) ? cell(row, columns.get(name)) : constants.getOrDefault(name, ""));
-            return empty == columns.size() ? Prompt.of("") : new Prompt(text, Optional.empty(), empty > 0);
+            return empty == fields.size()
+                    ? Prompt.of("")
+                    : new Prompt(bound.fill(name -> values.getOrDefault(name, "")), Optional.empty(), empty > 0);
         });
+    }
+
+    /** The keys of the lists and objects, whose items are columns such as {@code basket.0}. */
+    private static Set<String> parentKeys(TableFile table) {
+        Set<String> keys = new HashSet<>();
+        for (String column : table.columns()) {
+            for (int dot = column.indexOf('.'); dot > 0; dot = column.indexOf('.', dot + 1)) {
+                keys.add(Cells.columnKey(column.substring(0, dot)));
+            }
+        }
+        return keys;
+    }
+
+    private static DataException unknownField(TableFile table, String name) {
+        String formatted = name.replaceFirst("(?s)[:!|].*", "").strip();
+        return new DataException(
+                DataException.Reason.COLUMN_UNKNOWN,
+                "the template names " + Cells.quote(name) + ", but " + table.name() + " has no such column",
+                (table.find(formatted).isPresent()
+                                ? "a placeholder takes no format, so write {" + formatted + "}"
+                                : "name one of " + Cells.list(table.columns()))
+                        + ", or write \\{" + name + "} for that text");
+    }
+
+    /** A field that is a list or an object in some rows, and there gives its JSON. */
+    private static String whole(TableFile table, TableRow row, String name) {
+        String key = Cells.columnKey(name);
+        Optional<JsonNode> value = container(table.record(row), key);
+        // In a flat file the dots are only part of the columns' names.
+        if (value.isEmpty()
+                && table.find(name).isEmpty()
+                && IntStream.range(0, table.columns().size())
+                        .anyMatch(i -> row.type(i) != CellType.NULL
+                                && Cells.columnKey(table.columns().get(i)).startsWith(key + "."))) {
+            throw unknownField(table, name);
+        }
+        return value.map(JsonNode::toString).orElseGet(() -> cell(table, row, name));
+    }
+
+    /** The list or object at a path of keys and indices, with dots between them. */
+    private static Optional<JsonNode> container(JsonNode parent, String path) {
+        Stream<Map.Entry<String, JsonNode>> children = parent.isArray()
+                ? IntStream.range(0, parent.size()).mapToObj(i -> Map.entry(Integer.toString(i), parent.get(i)))
+                : parent.propertyStream();
+        return children.filter(child -> child.getValue().isContainerNode())
+                .flatMap(child -> {
+                    String key = Cells.columnKey(child.getKey());
+                    return path.startsWith(key + ".")
+                            ? container(child.getValue(), path.substring(key.length() + 1)).stream()
+                            : Stream.of(child.getValue()).filter(value -> path.equals(key));
+                })
+                .findFirst();
     }
 
     /** Reads the named column, or else records. With {@code asChat}, a record's prompt takes its system message and history. */
