@@ -14,7 +14,9 @@ import computer.autonet.terminal.Parse;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -49,6 +51,7 @@ public final class InferOptions {
         PredictOptions predict = PredictOptions.defaults();
         Optional<String> template = Optional.empty();
         List<String> choices = List.of();
+        final Map<String, String> descriptions = new HashMap<>();
         Optional<String> schema = Optional.empty();
         EncoderSettings encoder = EncoderSettings.DEFAULTS;
         CacheSettings cache = CacheSettings.DEFAULTS;
@@ -169,10 +172,15 @@ public final class InferOptions {
         return with(next -> next.template = Optional.of(text));
     }
 
-    /** Allows only these answers. */
+    /** Labels each row with one of these, by a language model or an embedding model. */
     public InferOptions choices(String... answers) {
         List<String> allowed = List.of(answers);
         return with(next -> next.choices = allowed);
+    }
+
+    /** Says what one of the {@link #choices} means. */
+    public InferOptions describe(String choice, String description) {
+        return with(next -> next.descriptions.put(choice, description));
     }
 
     /** Buys all rows, even if a sample of 100 has only one of the {@link #choices}. */

@@ -189,7 +189,7 @@ final class PurchaseFlags {
                         "--threads")
                 .onlyWith("--market", "--prompt", "--request")
                 .onlyWith("--model", "--court", "--publish-model")
-                .onlyWith("--choices", "--allow-same-answer")
+                .onlyWith("--choices", "--allow-same-answer", "--describe")
                 .onlyWith("--estimate", "--machines")
                 .onlyWith("--input", "--out", "--text", "--decimal", "--model")
                 .onlyWith(flags.has(source) && flags.has("--input") ? source : "--prompt", "--max-tokens");

@@ -14,7 +14,9 @@ import computer.autonet.terminal.Topic;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -51,8 +53,14 @@ public final class TextFlags {
             names = "--choices",
             paramLabel = "LIST",
             description =
-                    "Allow only these answers, with commas between them. If it is repeated, each value is one answer.")
+                    "Label each row with one of these, by a language model or an embedding model. Put commas between them, or repeat the flag.")
     List<String> choices = new ArrayList<>();
+
+    @Option(
+            names = "--describe",
+            paramLabel = "CHOICE=TEXT",
+            description = "Say what one of --choices means. May be repeated.")
+    Map<String, String> descriptions = new LinkedHashMap<>();
 
     @Option(
             names = "--schema",
@@ -115,7 +123,7 @@ public final class TextFlags {
 
     /** Whether a flag is given that only a language model's run over a file has. */
     public boolean fillsColumns() {
-        return template != null || templateFile != null || !choices.isEmpty() || schema != null;
+        return template != null || templateFile != null || !choices.isEmpty() || !descriptions.isEmpty() || schema != null;
     }
 
     public PredictOptions options() {
@@ -169,6 +177,7 @@ public final class TextFlags {
                 new GenerationSettings(maxTokens, temperature(), topP, seed, stop, 0),
                 Optional.ofNullable(templateFile).map(TextFlags::readTemplate).or(() -> Optional.ofNullable(template)),
                 choices.size() == 1 ? List.of(choices.get(0).split(",", -1)) : choices,
+                descriptions,
                 Optional.ofNullable(schema).map(TextFlags::readSchema));
     }
 

@@ -49,13 +49,17 @@ final class EmbeddingTask implements FileTask, ResultLayout {
 
     private final String prefix;
     private final OptionalInt dimensions;
+    private final Optional<NearestChoice> nearest;
     private boolean batchLines;
 
     EmbeddingTask(JobModel model, FileRequest request, Consumer<String> progress) {
         this.model = model;
         this.request = request;
         this.progress = progress;
-        table = new ResultTable(request, this);
+        nearest = Optional.of(request.prompts())
+                .filter(prompts -> !prompts.choices().isEmpty())
+                .map(prompts -> new NearestChoice(prompts, this::vector));
+        table = new ResultTable(request, nearest.isPresent() ? nearest.get() : this);
         files = files(model, request.encoder().truncate());
         backbone = Optional.of((ModelManifest) model.definition())
                 .filter(manifest -> manifest.family().equals(new BertFamily().name()))
@@ -109,7 +113,7 @@ final class EmbeddingTask implements FileTask, ResultLayout {
 
     @Override
     public Optional<Earlier> earlier() {
-        if (normalizes() || model.published() || request.encoder().normalize().isPresent()) {
+        if (nearest.isPresent() || normalizes() || model.published() || request.encoder().normalize().isPresent()) {
             return Optional.empty();
         }
         var unitLengths =
@@ -139,6 +143,8 @@ final class EmbeddingTask implements FileTask, ResultLayout {
             reader.open(lines, file -> {
                 batchLines = reader.hasBatchLines(file);
                 if (batchLines) {
+                    FileRequest.refuseIf(
+                            nearest.isPresent(), "--choices does not apply to batch lines", "give a table of texts");
                     BatchLines.read(
                             file,
                             request,
@@ -153,8 +159,10 @@ final class EmbeddingTask implements FileTask, ResultLayout {
                     return;
                 }
                 reader.readRows(file, EncoderInputs.Pairs.NEVER, prefix, input -> {}, (row, tokens) -> {
-                    var read = BatchLines.Rows.of(
-                            List.of(row(row.text())), tokens.get().warnings());
+                    List<String> warnings = tokens.get().warnings();
+                    List<String> texts = nearest.map(choices -> choices.textsOf(row.text()))
+                            .orElse(List.of(row.text()));
+                    var read = BatchLines.Rows.of(texts.stream().map(this::row).toList(), warnings);
                     BatchLines.add(request, row.line(), row.kept(), read, rows, lines);
                 });
             });
@@ -211,7 +219,11 @@ final class EmbeddingTask implements FileTask, ResultLayout {
 
     @Override
     public List<@Nullable Object> cells(InputLines.Line line, List<Bytes> outputs) {
-        return Collections.singletonList(shorten(embedding(outputs.get(0)), dimensions));
+        return Collections.singletonList(vector(outputs.get(0)));
+    }
+
+    private float[] vector(Bytes output) {
+        return shorten(embedding(output), dimensions);
     }
 
     private static PieceRows.Embedding embedding(Bytes output) {

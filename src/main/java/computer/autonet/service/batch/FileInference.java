@@ -174,7 +174,7 @@ public final class FileInference {
             task.requireDeliverable(lines);
             JobModel answering = task.answering(model);
             try (var job = new BatchJob(purchase)) {
-                if (!request.prompts().choices().isEmpty()) {
+                if (model.generates() && !request.prompts().choices().isEmpty()) {
                     job.expectVariedAnswers();
                 }
                 Supplier<Iterator<RowResult>> results =

@@ -8,7 +8,6 @@ import computer.autonet.port.training.ModelSpec;
 import computer.autonet.service.predict.PredictionOutput;
 import computer.autonet.service.predict.Samples;
 import computer.autonet.terminal.CliException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -58,13 +57,15 @@ public record FileRequest(
 
     FileTask task(JobModel model, Consumer<String> progress) {
         refuseIf(
-                !model.generates()
-                        && !List.of(PromptSettings.DEFAULTS, PromptSettings.DEFAULTS.withChat(false))
-                                .contains(prompts),
+                !model.generates() && prompts.needsLanguageModel(),
                 "the model does not generate text",
                 "leave out the flags for language models");
         Optional<PretrainedHead> head = model.head().filter(kind -> kind != PretrainedHead.POOLING);
         boolean embedsTexts = head.isEmpty() && !model.generates() && (embed || model.isBase());
+        refuseIf(
+                !prompts.choices().isEmpty() && !model.generates() && !embedsTexts,
+                "--choices needs a language model or an embedding model",
+                "use one such as sentence-transformers/all-MiniLM-L6-v2, or leave out --choices");
         requireEncoderSettings(model, head, embedsTexts);
         if (model.definition() instanceof ModelSpec spec) {
             refuseIf(

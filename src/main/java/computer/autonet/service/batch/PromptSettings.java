@@ -12,8 +12,11 @@ import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.support.UserError;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * How the prompts of a file are made and continued. An invalid combination throws OPTIONS_INVALID.
@@ -21,6 +24,7 @@ import java.util.function.BooleanSupplier;
  * @param chat whether each prompt is a user's message; empty to follow the model
  * @param template a prompt in which <code>{name}</code> stands for a column
  * @param choices the texts of which the answer is one; empty for no such limit
+ * @param descriptions what some of the choices mean
  * @param schema the JSON schema of an object, whose fields become columns
  */
 public record PromptSettings(
@@ -29,6 +33,7 @@ public record PromptSettings(
         GenerationSettings generation,
         Optional<String> template,
         List<String> choices,
+        Map<String, String> descriptions,
         Optional<String> schema) {
     /** Those of {@code predict --prompt}. */
     public static final PromptSettings DEFAULTS = new PromptSettings(
@@ -51,11 +56,22 @@ public record PromptSettings(
                 choices.size() != 1,
                 "--choices has only " + Cells.list(choices),
                 "give two or more, with commas between them");
+        descriptions = Map.copyOf(descriptions);
+        for (String name : new TreeSet<>(descriptions.keySet())) {
+            require(
+                    choices.contains(name),
+                    "--describe names " + Cells.quote(name) + ", which is not among --choices",
+                    "give it a choice, an equals sign and the description");
+            require(
+                    !descriptions.getOrDefault(name, "").isBlank(),
+                    "the description of " + Cells.quote(name) + " is empty",
+                    "give one, or leave it out");
+        }
         var unused = format(choices, schema);
     }
 
     public PromptSettings(Optional<Boolean> chat, Optional<String> system, GenerationSettings generation) {
-        this(chat, system, generation, Optional.empty(), List.of(), Optional.empty());
+        this(chat, system, generation, Optional.empty(), List.of(), Map.of(), Optional.empty());
     }
 
     /** An answer that is {@code restricted} to choices or a schema is by default the most probable one. */
@@ -69,19 +85,42 @@ public record PromptSettings(
     }
 
     public PromptSettings withChat(boolean enabled) {
-        return new PromptSettings(Optional.of(enabled), system, generation, template, choices, schema);
+        return new PromptSettings(Optional.of(enabled), system, generation, template, choices, descriptions, schema);
     }
 
     public PromptSettings withTemplate(String text) {
-        return new PromptSettings(chat, system, generation, Optional.of(text), choices, schema);
+        return new PromptSettings(chat, system, generation, Optional.of(text), choices, descriptions, schema);
     }
 
     public PromptSettings withChoices(List<String> texts) {
-        return new PromptSettings(chat, system, generation, template, texts, schema);
+        return new PromptSettings(chat, system, generation, template, texts, descriptions, schema);
+    }
+
+    public PromptSettings withDescriptions(Map<String, String> byChoice) {
+        return new PromptSettings(chat, system, generation, template, choices, byChoice, schema);
     }
 
     public PromptSettings withSchema(String json) {
-        return new PromptSettings(chat, system, generation, template, choices, Optional.of(json));
+        return new PromptSettings(chat, system, generation, template, choices, descriptions, Optional.of(json));
+    }
+
+    /** Whether a setting is given that only a language model follows. The choices are not one. */
+    boolean needsLanguageModel() {
+        GenerationSettings usual = DEFAULTS.generation;
+        var unchanged = new GenerationSettings(
+                usual.maxTokens(), defaultTemperature(!choices.isEmpty()), usual.topP(), usual.seed(), List.of(), 0);
+        return chat.orElse(false)
+                || system.isPresent()
+                || template.isPresent()
+                || schema.isPresent()
+                || !(generation.equals(usual) || generation.equals(unchanged));
+    }
+
+    /** The choices as a prompt shows them. */
+    String describeChoices() {
+        return choices.stream()
+                .map(name -> descriptions.containsKey(name) ? name + " (" + descriptions.get(name) + ")" : name)
+                .collect(Collectors.joining(", "));
     }
 
     Optional<JsonNode> schemaTree() {

@@ -71,6 +71,13 @@ final class TextTask implements FileTask {
                 "--text and --template exclude each other",
                 "name the column in the template, as in {"
                         + request.input().text().orElse("") + "}");
+        FileRequest.refuseIf(
+                !settings.descriptions().isEmpty()
+                        && settings.template()
+                                .filter(text -> new PromptTemplate(text).names().contains("choices"))
+                                .isEmpty(),
+                "the language model would not see --describe",
+                "show the choices with {choices} in --template");
         columns = new AnswerColumns(settings, counts);
         table = new ResultTable(request, columns);
     }
@@ -225,7 +232,7 @@ final class TextTask implements FileTask {
                 .ifPresent(schema -> constants.put(
                         "schema", new String(MarketJson.write(schema).toArray(), StandardCharsets.UTF_8)));
         if (!settings.choices().isEmpty()) {
-            constants.put("choices", String.join(", ", settings.choices()));
+            constants.put("choices", settings.describeChoices());
         }
         inputs.read(new PromptTemplate(settings.template().get()), constants);
     }

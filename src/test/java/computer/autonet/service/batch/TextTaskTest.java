@@ -2,6 +2,7 @@ package computer.autonet.service.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -25,7 +26,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -269,6 +272,62 @@ class TextTaskTest {
                 .contains("'choices':['yes','no']", "'content':'yes, no: a'");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {Ada's note} {{ Q: why }} {size {cm}} {"x"}   | a b c d
+            {{"k": {{"n": {id}}}}} {{{id}}} {{}}          | {"k": {"n": 1}} {1} {}
+            {"k": {"n": {id}}} {'k': 2} {"k": {{id}}}     | {"k": {"n": 1}} {'k': 2} {"k": 1}
+            {id} \\{price:.2f} \\{{id}} \\{{"k": 2}} } {  | 1 {price:.2f} {{id}} {{"k": 2}} } {
+            {basket} {to} {to.Post Box} {basket.1} {mix}  | ["hat",1.5] {"post_box":[7]} [7] 1.5 ["x"]
+            """)
+    void aTemplateNamesAnyColumnOrListAndHalvesDoubledBraces(String template, String prompt) throws IOException {
+        Path input = Files.writeString(folder.resolve("names.jsonl"), """
+                {"id":1,"Ada's note":"a","Q: why":"b","size {cm}":"c","\\"x\\"":"d","basket":["hat",1.5],"to":{"post_box":[7]},"mix":["x"]}
+                {"id":2,"mix":"y"}
+                """);
+
+        assertThat(read(task(model, input, PLAIN.withTemplate(template))).get(0))
+                .endsWith(MarketJson.object().put("prompt", prompt).toString().substring(1).replace('"', '\''));
+    }
+
+    @Test
+    void aLanguageModelSeesTheDescriptionsOfItsChoices() throws IOException {
+        PromptSettings described = YES_OR_NO.withDescriptions(Map.of("no", "never"));
+
+        assertThat(prompts("t.txt", "a", described.withTemplate("{choices}: {text}")).get(0))
+                .contains("'choices':['yes','no']", "yes, no (never): a");
+    }
+
+    @Test
+    void anEmbeddingModelGivesTheNearestChoiceAndItsMargin() throws IOException {
+        Path encoder = LocalModels.tinyEncoder(folder.resolve("encoder"));
+        Path input = file("words.txt", "good bad\nbad\ngood\n");
+        List<JsonNode> vectors = LocalModels.predict(encoder, input).findValues("embedding");
+
+        JsonNode rows = LocalModels.predict(encoder, input, "--choices=good,B,good_bad", "--describe=B=bad")
+                .get("predictions");
+
+        assertThat(rows.findValuesAsText("choice")).containsExactly("good_bad", "B", "good");
+        assertThat(rows.at("/0/similarity").asDouble()).isCloseTo(1, within(1e-6));
+        assertThat(rows.at("/0/margin").asDouble())
+                .isPositive()
+                .isCloseTo(
+                        1 - Math.max(cosine(vectors.get(0), vectors.get(1)), cosine(vectors.get(0), vectors.get(2))),
+                        within(1e-5));
+        assertThatThrownBy(() -> LocalModels.predict(encoder, input, "--choices=a,b", "--temperature=1"))
+                .hasMessageContaining("does not generate text");
+    }
+
+    private static double cosine(JsonNode a, JsonNode b) {
+        return dot(a, b) / Math.sqrt(dot(a, a) * dot(b, b));
+    }
+
+    private static double dot(JsonNode a, JsonNode b) {
+        return IntStream.range(0, a.size())
+                .mapToDouble(i -> a.get(i).asDouble() * b.get(i).asDouble())
+                .sum();
+    }
+
     @Test
     void choicesAndSchemasFillTypedColumnsAndCutAnswersAreCounted() throws IOException {
         Path input = file("t.csv", "text,id\na,1\nb,2\n");
@@ -312,6 +371,12 @@ class TextTaskTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             --template={txet}                           | the template names 'txet'
+            --template={id:.2f}{text}                   | takes no format, so write {id}
+            --template={Ada's}{text}                    | has no such column
+            --template={idd:>4}{text}                   | has no such column
+            --choices=a,b --describe=c=d                | not among --choices
+            --choices=a,b --describe=a=                 | is empty
+            --choices=a,b --describe=a=b                | would not see --describe
             --template=Hello                            | names no column
             --template={text} --text=text               | exclude each other
             --chat --no-chat                            | exclude each other
