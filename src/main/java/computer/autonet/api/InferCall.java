@@ -45,7 +45,9 @@ final class InferCall {
                 values.predict.file(options.input),
                 new PredictionOutput(Optional.of(options.out), values.probabilities, true, values.keepGoing),
                 values.embed,
-                values.predict.prompts(values.template, values.choices, values.schema).withDescriptions(values.descriptions),
+                values.predict
+                        .prompts(values.template, values.choices, values.schema)
+                        .withDescriptions(values.descriptions),
                 Optional.empty(),
                 values.encoder);
     }

@@ -123,7 +123,11 @@ public final class TextFlags {
 
     /** Whether a flag is given that only a language model's run over a file has. */
     public boolean fillsColumns() {
-        return template != null || templateFile != null || !choices.isEmpty() || !descriptions.isEmpty() || schema != null;
+        return template != null
+                || templateFile != null
+                || !choices.isEmpty()
+                || !descriptions.isEmpty()
+                || schema != null;
     }
 
     public PredictOptions options() {

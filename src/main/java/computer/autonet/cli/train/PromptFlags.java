@@ -43,7 +43,14 @@ final class PromptFlags {
         var given = new GivenFlags(command);
         if (!hasInput) {
             given.onlyWith(
-                    "INPUT", "--embed", "--keep-going", "--template", "--template-file", "--choices", "--describe", "--schema");
+                    "INPUT",
+                    "--embed",
+                    "--keep-going",
+                    "--template",
+                    "--template-file",
+                    "--choices",
+                    "--describe",
+                    "--schema");
         }
         if (prompt == null && !hasInput) {
             throw new ParameterException(command.commandLine(), "give INPUT, or --prompt for a language model");

@@ -113,7 +113,10 @@ final class EmbeddingTask implements FileTask, ResultLayout {
 
     @Override
     public Optional<Earlier> earlier() {
-        if (nearest.isPresent() || normalizes() || model.published() || request.encoder().normalize().isPresent()) {
+        if (nearest.isPresent()
+                || normalizes()
+                || model.published()
+                || request.encoder().normalize().isPresent()) {
             return Optional.empty();
         }
         var unitLengths =
@@ -160,8 +163,8 @@ final class EmbeddingTask implements FileTask, ResultLayout {
                 }
                 reader.readRows(file, EncoderInputs.Pairs.NEVER, prefix, input -> {}, (row, tokens) -> {
                     List<String> warnings = tokens.get().warnings();
-                    List<String> texts = nearest.map(choices -> choices.textsOf(row.text()))
-                            .orElse(List.of(row.text()));
+                    List<String> texts =
+                            nearest.map(choices -> choices.textsOf(row.text())).orElse(List.of(row.text()));
                     var read = BatchLines.Rows.of(texts.stream().map(this::row).toList(), warnings);
                     BatchLines.add(request, row.line(), row.kept(), read, rows, lines);
                 });

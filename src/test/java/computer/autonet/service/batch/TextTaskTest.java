@@ -287,14 +287,19 @@ class TextTaskTest {
                 """);
 
         assertThat(read(task(model, input, PLAIN.withTemplate(template))).get(0))
-                .endsWith(MarketJson.object().put("prompt", prompt).toString().substring(1).replace('"', '\''));
+                .endsWith(MarketJson.object()
+                        .put("prompt", prompt)
+                        .toString()
+                        .substring(1)
+                        .replace('"', '\''));
     }
 
     @Test
     void aLanguageModelSeesTheDescriptionsOfItsChoices() throws IOException {
         PromptSettings described = YES_OR_NO.withDescriptions(Map.of("no", "never"));
 
-        assertThat(prompts("t.txt", "a", described.withTemplate("{choices}: {text}")).get(0))
+        assertThat(prompts("t.txt", "a", described.withTemplate("{choices}: {text}"))
+                        .get(0))
                 .contains("'choices':['yes','no']", "yes, no (never): a");
     }
 

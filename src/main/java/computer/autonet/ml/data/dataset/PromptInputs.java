@@ -97,7 +97,8 @@ public final class PromptInputs {
         }
         forEachRow(table, row -> {
             Map<String, String> values = new HashMap<>(constants);
-            fields.forEach(name -> values.put(name, nested.contains(name) ? whole(table, row, name) : cell(table, row, name)));
+            fields.forEach(
+                    name -> values.put(name, nested.contains(name) ? whole(table, row, name) : cell(table, row, name)));
             long empty = fields.stream()
                     .filter(name -> values.getOrDefault(name, "").isBlank())
                     .count();
