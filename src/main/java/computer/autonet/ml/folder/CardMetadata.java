@@ -2,7 +2,7 @@ package computer.autonet.ml.folder;
 
 import computer.autonet.ml.data.dataset.LearningTask;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
-import computer.autonet.ml.hub.ModelHub;
+import computer.autonet.ml.hub.HubName;
 import computer.autonet.port.training.SavedModel;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -28,8 +28,8 @@ final class CardMetadata {
                 + "pipeline_tag: " + pipeline(preprocessing) + "\n"
                 + baseModel
                         .or(() -> adapted)
-                        .filter(ModelHub::isName)
-                        .map(name -> "base_model: \"" + name + "\"\n")
+                        .flatMap(HubName::parse)
+                        .map(name -> "base_model: \"" + name.repository() + "\"\n")
                         .orElse("")
                 + "tags:\n- autonet\n"
                 + (preprocessing.task() == LearningTask.TAGS ? "- multi-label\n" : "")

@@ -5,6 +5,7 @@ import static computer.autonet.support.JsonMappers.JSON;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.text.ChatTokenizer;
+import computer.autonet.ml.hub.HubName;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.model.llama.DecoderCheckpoint;
 import computer.autonet.ml.model.llama.LlamaFamily;
@@ -62,11 +63,14 @@ final class PeftAdapter {
             return Map.of();
         }
         LoraAdapter lora = LoraAdapter.of(model.manifest());
+        Optional<HubName> base = HubName.parse(input.baseModel());
         String config = JsonMappers.pretty(JSON.createObjectNode()
                 .put("peft_type", "LORA")
                 .put("task_type", "CAUSAL_LM")
-                .put("base_model_name_or_path", input.baseModel().isEmpty() ? null : input.baseModel())
-                .put("revision", baseRevision.orElse(null))
+                .put("base_model_name_or_path", base.map(HubName::repository).orElse(null))
+                .put(
+                        "revision",
+                        baseRevision.or(() -> base.flatMap(HubName::revision)).orElse(null))
                 .put("r", lora.rank())
                 .put("lora_alpha", LlamaFamily.LORA_SCALE * lora.rank())
                 .put("fan_in_fan_out", lora.fanInFanOut())

@@ -19,9 +19,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The folder in which all files of one commit of a model are collected (DATA-11). If Python's {@code huggingface_hub} has the
@@ -38,15 +40,17 @@ record HubCache(Path folder, Optional<Path> snapshot) {
         T run() throws IOException;
     }
 
-    static HubCache of(String model, HubEnvironment environment) throws IOException {
-        String repository = "models--" + model.replace("/", "--");
+    static HubCache of(HubName model, HubEnvironment environment) throws IOException {
+        String repository = "models--" + model.repository().replace("/", "--");
+        String revision = model.revision().orElse("main");
         Path own = environment
                 .home()
                 .resolve("autonet")
                 .resolve(Hash.digest(environment.endpoint()).brief())
-                .resolve(repository);
+                .resolve(revision.equals("main") ? repository : repository + "@" + model.escapedRevision());
         Path python = environment.pythonCache().resolve(repository);
-        Optional<Path> snapshot = text(python.resolve("refs/main"))
+        Optional<Path> snapshot = text(python.resolve("refs").resolve(revision))
+                .or(model::revision)
                 .filter(HubCache::isCommit)
                 .map(commit -> python.resolve("snapshots").resolve(commit))
                 .filter(found -> hasWeights(found) && (!hasWeights(own) || isUsable(found)));
@@ -85,6 +89,24 @@ record HubCache(Path folder, Optional<Path> snapshot) {
 
     boolean hasWeights() {
         return snapshot.isPresent() || hasWeights(folder);
+    }
+
+    /** Whether no weights have arrived, not even in part, so that little is lost by starting again with another commit. */
+    boolean isProvisional() {
+        return !hasWeights() && Files.notExists(state("partial", ModelHub.WEIGHTS));
+    }
+
+    /** Deletes the files, and all that is known about them. Call it {@link #exclusively}. */
+    void clear() throws IOException {
+        // The commit goes last, so that an interruption cannot leave files of an unknown one.
+        Set<Path> kept = Set.of(state("locks", "download"), state("refs", "main"));
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(file -> !Files.isDirectory(file) && !kept.contains(file))
+                    .toList()) {
+                Files.delete(file);
+            }
+        }
+        Files.deleteIfExists(state("refs", "main"));
     }
 
     /** The file in {@link #folder}, if either cache has it. */

@@ -100,14 +100,19 @@ final class HubClient {
         return origin(latest) + proxy.map(used -> " through " + used).orElse("");
     }
 
+    /** Whether the latest request went to another server, to which the endpoint had redirected it. */
+    boolean wasRedirected() {
+        return !origin(latest).equals(origin());
+    }
+
     /** Whether the endpoint has answered any request, so that a failure to connect is probably temporary. */
     boolean wasReached() {
         return reached;
     }
 
     /** Asks for a file from byte {@code from} on. Throws {@link ProtocolException} if another try would be of no use. */
-    Answer get(String model, String revision, String file, long from) throws IOException {
-        latest = endpoint.resolve(model + "/resolve/" + revision + "/" + file);
+    Answer get(HubName model, String file, long from) throws IOException {
+        latest = endpoint.resolve(model.repository() + "/resolve/" + model.escapedRevision() + "/" + file);
         Optional<String> commit = Optional.empty();
         for (int hop = 0; hop <= MAX_REDIRECTS; hop++) {
             Download response = execute(request(latest, from));

@@ -42,7 +42,7 @@ final class HubDownload {
     private static final String UNNAMED = "unnamed";
 
     /** A file of a model, and its largest accepted size. */
-    record Request(String model, String file, long limit) {
+    record Request(HubName model, String file, long limit) {
         String name() {
             return file + " of " + model;
         }
@@ -100,7 +100,7 @@ final class HubDownload {
                     throw new DataException(
                             Reason.DOWNLOAD_FAILED,
                             problem,
-                            "try again, set HTTPS_PROXY, set HF_ENDPOINT to a mirror, or give --model a folder that holds the model");
+                            "try again, set HTTPS_PROXY, set HF_ENDPOINT to a mirror, or name a folder that holds the model");
                 }
                 long seconds = Math.max(failure.waitSeconds, Math.min(MAX_BACKOFF_SECONDS, 1L << retries++));
                 progress.accept(problem + "; trying again in " + seconds + " s");
@@ -120,25 +120,29 @@ final class HubDownload {
     private boolean attempt() throws IOException, TransferFailure {
         long from = received();
         Optional<String> pinned = cache.commit();
-        try (HubClient.Answer answer = ask(pinned.orElse("main"), from)) {
+        try (HubClient.Answer answer = ask(pinned, from)) {
             if (pinned.isEmpty() && answer.commit().isPresent()) {
                 cache.pin(answer.commit().get());
             }
+            requireAnswerOfHub(answer);
             if (answer.status() == 404 && !answer.header("X-Error-Code").equals("RevisionNotFound")) {
                 return false;
             }
             if (answer.status() == 416) {
                 throw restart();
             }
-            requireSuccess(answer);
+            requireSuccess(answer, pinned.isPresent());
             save(answer, from);
             return true;
         }
     }
 
-    private HubClient.Answer ask(String revision, long from) throws TransferFailure {
+    private HubClient.Answer ask(Optional<String> commit, long from) throws TransferFailure {
         try {
-            return client.get(request.model(), revision, request.file(), from);
+            return client.get(
+                    new HubName(request.model().repository(), commit.or(request.model()::revision)),
+                    request.file(),
+                    from);
         } catch (ConnectionProblem e) {
             if (e.isTemporary() && client.wasReached()) {
                 throw new TransferFailure(e.problem());
@@ -161,9 +165,34 @@ final class HubDownload {
                 0);
     }
 
-    /** The Hub answers 401 for a repository that does not exist, as it does for a private one. */
-    private void requireSuccess(HubClient.Answer answer) throws TransferFailure {
+    /**
+     * The Hub redirects large files to other hosts, whose refusal says nothing about the model. But a mirror may redirect to the Hub,
+     * which names its errors, or to a plain file server without knowing whether that has the file.
+     */
+    private void requireAnswerOfHub(HubClient.Answer answer) {
         int status = answer.status();
+        if (client.wasRedirected()
+                && answer.header("X-Error-Code").isEmpty()
+                && (status == 401
+                        || status == 403
+                        || (status == 404 && answer.commit().isPresent()))) {
+            throw new DataException(
+                    Reason.DOWNLOAD_FAILED,
+                    failed("HTTP " + status) + ", to which " + client.origin() + " redirects",
+                    "allow that host in your firewall or proxy, set HF_ENDPOINT to a mirror, or name a folder that holds the model");
+        }
+    }
+
+    /** The Hub answers 401 for a repository that does not exist, as it does for a private one. */
+    private void requireSuccess(HubClient.Answer answer, boolean pinned) throws TransferFailure {
+        int status = answer.status();
+        if (status == 404 && !pinned) {
+            throw new DataException(
+                    Reason.MODEL_NOT_FOUND,
+                    request.model().repository() + " has no revision "
+                            + request.model().revision().orElse("main") + " at " + client.origin(),
+                    "after the name and @, give one of its commits, branches or tags, or refs/pr/N");
+        }
         if (status == 401 || status == 403 || status == 404) {
             throw new DataException(
                     Reason.MODEL_NOT_FOUND,

@@ -5,6 +5,7 @@ import static computer.autonet.support.JsonMappers.JSON;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import computer.autonet.base.Tables;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.model.vision.ImageProcessor;
@@ -38,14 +39,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the files of a pretrained model (DATA-11): in the folder of that name, else in the cache of
  * Python's {@code huggingface_hub}, else in Autonet's own, else by download.
- * A cached file is used without asking the Hub. All files of a model end up in one folder. Not thread-safe.
+ * A model whose weights are cached is used without asking the Hub. All files of a model end up in one folder. Not thread-safe.
  */
 public final class ModelHub {
     public static final String CONFIG = "config.json";
     public static final String TOKENIZER = "tokenizer.json";
     public static final String WEIGHTS = "model.safetensors";
 
-    private static final Pattern NAME = Pattern.compile("(\\w[\\w.-]{0,95}/)?\\w[\\w.-]{0,95}");
     private static final Pattern FILE = Pattern.compile("(\\w[\\w.-]{0,127}/){0,3}\\w[\\w.-]{0,127}");
     private static final Map<String, Long> MAX_BYTES =
             Map.of(CONFIG, 1L << 20, TOKENIZER, 48L << 20, WEIGHTS, 4L << 30);
@@ -56,10 +56,16 @@ public final class ModelHub {
     private final HubEnvironment environment;
     private final Consumer<String> progress;
     private final Consumer<Duration> pause;
-    private final Map<String, HubCache> caches = new HashMap<>();
+    private final Map<HubName, HubCache> caches = new HashMap<>();
 
-    /** Cached models for whose optional files the Hub could not be asked. */
-    private final Set<String> unchecked = new HashSet<>();
+    /** Cached models for whose optional files the Hub could not be asked, with the cause. */
+    private final Map<HubName, String> unchecked = new HashMap<>();
+
+    /** Those of them of which the user was told. */
+    private final Set<HubName> noted = new HashSet<>();
+
+    /** The models whose cached commit was compared with their revision's, if that was necessary. */
+    private final Set<HubName> current = new HashSet<>();
 
     private @Nullable HubClient client;
 
@@ -109,11 +115,22 @@ public final class ModelHub {
      * cached stays usable without the Hub: a file that cannot be asked for is then left out, with a note.
      */
     public Optional<Path> optionalFile(String model, String file, long limit) {
+        Optional<Path> found = unusualFile(model, file, limit);
+        HubName.parse(model)
+                .filter(name -> found.isEmpty() && unchecked.containsKey(name))
+                .filter(name -> !Tables.at(caches, name).isKnownAbsent(file) && noted.add(name))
+                .ifPresent(name -> progress.accept("note: using only the cached files of " + name
+                        + ", which may lack its chat template or pooling settings: " + unchecked.get(name)));
+        return found;
+    }
+
+    /** The same without the note, for a file that few such models have. */
+    Optional<Path> unusualFile(String model, String file, long limit) {
         requireFileName(file);
         try {
             Optional<Path> found = PathNames.isFolder(model)
                     ? Optional.of(Path.of(model, file)).filter(Files::exists)
-                    : fetchOptional(new HubDownload.Request(model, file, limit));
+                    : fetchOptional(new HubDownload.Request(name(model), file, limit));
             return found.isPresent() ? Optional.of(checked(found.get(), file, limit)) : found;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -125,10 +142,13 @@ public final class ModelHub {
         try {
             Path found = PathNames.isFolder(model)
                     ? Path.of(model, file)
-                    : fetch(new HubDownload.Request(model, file, limit))
+                    : fetch(new HubDownload.Request(name(model), file, limit))
                             .orElseThrow(() -> notFound(
                                     client().origin() + " does not serve " + file + " of " + model + " (HTTP 404)",
-                                    "check the name, and choose a model that has this file"));
+                                    file.equals(WEIGHTS)
+                                            ? "pickled weights are not read; if a pull request of the model adds safetensors,"
+                                                    + " name it as OWNER/NAME@refs/pr/N"
+                                            : "check the name, and choose a model that has this file"));
             return checked(found, file, limit);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -139,7 +159,7 @@ public final class ModelHub {
     Optional<Path> localFile(String model, String file) throws IOException {
         Optional<Path> found = PathNames.isFolder(model)
                 ? Optional.of(Path.of(model, file)).filter(Files::exists)
-                : cache(model).find(file);
+                : cache(name(model)).find(file);
         return found.isPresent() ? Optional.of(checked(found.get(), file, Long.MAX_VALUE)) : found;
     }
 
@@ -161,7 +181,7 @@ public final class ModelHub {
         if (environment.isOffline()) {
             return true;
         }
-        try (var answer = new HubClient(environment, Optional.empty()).get(model, "main", CONFIG, 0)) {
+        try (var answer = new HubClient(environment, Optional.empty()).get(name(model), CONFIG, 0)) {
             return answer.status() != 200 && !answer.header("X-Error-Code").equals("GatedRepo");
         } catch (IOException unreachable) {
             return true;
@@ -171,9 +191,20 @@ public final class ModelHub {
     /** Never asks the Hub. */
     public boolean hasCachedWeights(String model) {
         try {
-            return cache(model).hasWeights();
+            return cache(name(model)).hasWeights();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Whether the text surely means a model on the Hub: it has a revision, or its config is cached. Never asks the Hub. */
+    public boolean knows(String model) {
+        try {
+            return isName(model)
+                    && (name(model).revision().isPresent()
+                            || cache(name(model)).find(CONFIG).isPresent());
+        } catch (IOException e) {
+            return false;
         }
     }
 
@@ -184,7 +215,7 @@ public final class ModelHub {
 
     /** The commit of a model's cached files, if it is known and their folder passes the test. Never asks the Hub. */
     public Optional<String> cachedCommit(String model, Predicate<Path> test) throws IOException {
-        HubCache cache = cache(model);
+        HubCache cache = cache(name(model));
         return cache.commit().filter(commit -> test.test(cache.snapshot().orElse(cache.folder())));
     }
 
@@ -253,15 +284,17 @@ public final class ModelHub {
 
     /** Whether the text has the form of a model's name on the Hub. */
     public static boolean isName(String model) {
-        return NAME.matcher(model).matches() && !model.contains("--") && !model.contains("..");
+        return HubName.parse(model).isPresent();
     }
 
-    private HubCache cache(String model) throws IOException {
-        if (!isName(model)) {
-            throw notFound(
-                    "'" + model + "' is neither a folder nor a model name",
-                    "give a folder, or OWNER/NAME on Hugging Face");
-        }
+    private static HubName name(String model) {
+        return HubName.parse(model)
+                .orElseThrow(() -> notFound(
+                        "'" + model + "' is neither a folder nor a model name",
+                        "give a folder, or OWNER/NAME[@REVISION] on Hugging Face"));
+    }
+
+    private HubCache cache(HubName model) throws IOException {
         HubCache cache = caches.get(model);
         if (cache == null) {
             cache = HubCache.of(model, environment);
@@ -282,7 +315,7 @@ public final class ModelHub {
         if (!cache.hasWeights()) {
             return fetch(request);
         }
-        if (cache.isKnownAbsent(request.file()) || unchecked.contains(request.model())) {
+        if (cache.isKnownAbsent(request.file()) || unchecked.containsKey(request.model())) {
             return cache.find(request.file());
         }
         try {
@@ -291,9 +324,7 @@ public final class ModelHub {
             if (e.reason() == Reason.MODEL_UNSUPPORTED) {
                 throw e;
             }
-            unchecked.add(request.model());
-            progress.accept("note: using only the cached files of " + request.model()
-                    + ", which may lack its chat template or pooling settings: " + e.problem());
+            unchecked.put(request.model(), e.problem());
             return Optional.empty();
         }
     }
@@ -301,6 +332,9 @@ public final class ModelHub {
     /** Empty if the Hub has no such file. */
     private Optional<Path> fetch(HubDownload.Request request) throws IOException {
         HubCache cache = cache(request.model());
+        if (current.add(request.model()) && !dryRun && !environment.isOffline()) {
+            dropIfOutdated(request.model(), cache);
+        }
         Optional<Path> cached = cache.find(request.file());
         if (cached.isPresent()) {
             return cached;
@@ -325,6 +359,31 @@ public final class ModelHub {
                     request.name() + " cannot be saved in " + cache.folder() + ": " + IoFailure.reason(e),
                     "free some space, or set HF_HOME to another folder",
                     e);
+        }
+    }
+
+    /** A model that was refused before its weights arrived may have been corrected since. */
+    private void dropIfOutdated(HubName model, HubCache cache) throws IOException {
+        Optional<String> pinned = cache.commit();
+        if (pinned.isEmpty() || pinned.equals(model.revision()) || !cache.isProvisional()) {
+            return;
+        }
+        if (latestCommit(model).filter(latest -> !latest.equals(pinned.get())).isPresent()) {
+            cache.exclusively(() -> {}, () -> {
+                if (cache.isProvisional() && cache.commit().equals(pinned)) {
+                    cache.clear();
+                }
+                return cache;
+            });
+        }
+    }
+
+    /** Empty if the Hub does not tell; the download that follows reports why. */
+    private Optional<String> latestCommit(HubName model) {
+        try (var answer = client().get(model, CONFIG, 0)) {
+            return answer.commit();
+        } catch (IOException unreachable) {
+            return Optional.empty();
         }
     }
 

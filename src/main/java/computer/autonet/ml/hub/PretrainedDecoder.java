@@ -103,7 +103,8 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape,
                     .orElseThrow(() -> new DataException(
                             DataException.Reason.MODEL_NOT_FOUND,
                             name + " has neither " + ModelHub.WEIGHTS + " nor " + DecoderCheckpoint.INDEX,
-                            "save the weights as safetensors; pickle and GGUF files are not read"));
+                            "save the weights as safetensors, or name a pull request that adds them, as OWNER/NAME@refs/pr/N;"
+                                    + " pickle and GGUF files are not read"));
             DecoderCheckpoint.shards(index).forEach(shard -> hub.file(name, shard, MAX_WEIGHT_BYTES));
         }
     }

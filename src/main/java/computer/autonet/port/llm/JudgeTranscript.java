@@ -23,7 +23,7 @@ public record JudgeTranscript(String reason, String source, List<Integer> unread
     public static final int MAX_BYTES = 16 << 20;
 
     private static final int MAX_REASON = 1_000;
-    private static final String SOURCE = "\\w[\\w.-]{0,95}/\\w[\\w.@-]{0,159}";
+    private static final String SOURCE = "\\w[\\w.-]{0,95}/\\w[\\w.@-]{0,159}(?:@\\w[\\w./-]{0,159})?";
     private static final Pattern FORM = Pattern.compile("reason: (\\P{Cc}{0," + MAX_REASON + "})\nsource: (" + SOURCE
             + "|)\nunread:((?: [0-9]{1,3}){0,100})\nasked: ([^\n]*+)\nanswered: ([^\n]*+)\n");
 

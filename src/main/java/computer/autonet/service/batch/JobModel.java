@@ -12,6 +12,7 @@ import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.port.file.BoundedInput;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
@@ -106,13 +107,16 @@ public record JobModel(
                 loader.device().isPresent());
     }
 
-    /** A name that the Hub cannot supply may be a mistyped folder, and fails with that code. */
+    /** A name of which the Hub supplies nothing may be a mistyped folder, and fails with that code. */
     private static LocalFunction base(
             Path source, Quantization quantization, EncoderUse use, Consumer<String> progress) {
+        String name = Files.notExists(source) ? PathNames.portable(source) : source.toString();
         try {
-            return BaseFunctions.of(source.toString(), quantization, use, progress);
+            return BaseFunctions.of(name, quantization, use, progress);
         } catch (DataFileException hub) {
-            if (Files.notExists(source) && !hub.code().equals("MODEL_UNSUPPORTED")) {
+            if (Files.notExists(source)
+                    && !hub.code().equals("MODEL_UNSUPPORTED")
+                    && !new ModelHub(System.getenv(), progress).knows(name)) {
                 try {
                     ModelFolder.read(source);
                 } catch (CodedException folder) {
@@ -132,7 +136,8 @@ public record JobModel(
         if (Files.notExists(source)) {
             return source.getFileSystem().equals(FileSystems.getDefault())
                     && !source.isAbsolute()
-                    && source.getNameCount() == 2
+                    && (source.getNameCount() == 2
+                            || (source.getNameCount() > 2 && ModelHub.isName(PathNames.portable(source))))
                     && Files.notExists(source.getName(0));
         }
         try {
@@ -180,7 +185,7 @@ public record JobModel(
             throw CliException.users(
                     "MODEL_UNUSABLE",
                     "the model does not fit in this machine's heap",
-                    "raise AUTONET_HEAP, or buy with --check 0%");
+                    "raise AUTONET_HEAP, or buy with infer --check 0%");
         }
     }
 

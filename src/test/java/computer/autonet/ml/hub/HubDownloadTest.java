@@ -85,7 +85,7 @@ class HubDownloadTest {
     }
 
     private void answer(HttpExchange exchange) throws IOException {
-        String path = exchange.getRequestURI().getPath().replaceFirst(".*/resolve/", "");
+        String path = exchange.getRequestURI().getRawPath().replaceFirst(".*/resolve/", "");
         requests.add(path + (start(exchange) == 0 ? "" : " from " + start(exchange)));
         tokens.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
         if (!commit.isEmpty()) {
@@ -183,11 +183,88 @@ class HubDownloadTest {
 
     @Test
     void allFilesComeFromTheCommitOfTheFirst() {
-        hub().file(MODEL, ModelHub.CONFIG);
+        ModelHub hub = hub();
+        hub.file(MODEL, ModelHub.CONFIG);
         commit = "def456";
-        PretrainedDecoder.fetch(MODEL, hub());
+
+        PretrainedDecoder.fetch(MODEL, hub);
         assertThat(requests.remove(0)).isEqualTo("main/config.json");
         assertThat(requests).isNotEmpty().allMatch(request -> request.startsWith(COMMIT));
+    }
+
+    @Test
+    void aRevisionSelectsItsOwnFilesBesideThoseOfTheMainBranch() throws IOException {
+        Path main = hub().file(MODEL, ModelHub.WEIGHTS);
+        commit = "def456";
+        requests.clear();
+
+        PretrainedDecoder proposed = PretrainedDecoder.fetch(MODEL + "@refs/pr/3", hub());
+
+        assertThat(requests.remove(0)).isEqualTo("refs%2Fpr%2F3/config.json");
+        assertThat(requests).contains("def456/model.safetensors").allMatch(request -> request.startsWith("def456"));
+        assertThat(hub().cachedCommit(proposed.hubName(), folder -> true)).contains("def456");
+        assertThat(hub().file(MODEL + "@main", ModelHub.WEIGHTS)).isEqualTo(main);
+        assertThat(main.getParent()).isNotEqualTo(proposed.folder());
+        assertThat(List.of("a/b@", "a/b@../c", "a/b@c@d", "a/b@/c", "a/b@c?d")).noneMatch(ModelHub::isName);
+    }
+
+    @Test
+    void aRevisionIsFoundInPythonsCacheByItsNameOrItsCommit() throws IOException {
+        Path repository = home.resolve("hub/models--org--tiny");
+        Path snapshot = TinyLlama.write(repository.resolve("snapshots/fed789"));
+        Files.writeString(
+                Files.createDirectories(repository.resolve("refs/refs/pr")).resolve("3"), "fed789");
+
+        for (String revision : List.of("@refs/pr/3", "@fed789")) {
+            assertThat(hub().file(MODEL + revision, ModelHub.WEIGHTS).toRealPath())
+                    .hasParent(snapshot.toRealPath());
+        }
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void anUnknownRevisionIsNamed() {
+        commit = "";
+        faults.add(exchange -> {
+            exchange.getResponseHeaders().add("X-Error-Code", "RevisionNotFound");
+            exchange.sendResponseHeaders(404, -1);
+        });
+        assertThatThrownBy(() -> hub().file(MODEL + "@v2", ModelHub.WEIGHTS))
+                .hasMessageStartingWith("MODEL_NOT_FOUND: org/tiny has no revision v2");
+    }
+
+    @Test
+    void aModelWithoutWeightsStartsAgainAtItsNewCommitAndOneWithWeightsStays() throws IOException {
+        faults.add(status(404));
+        assertThatThrownBy(() -> PretrainedDecoder.fetch(MODEL, hub())).hasMessageContaining("@refs/pr/N");
+        commit = "def456";
+        Files.writeString(served.resolve("generation_config.json"), "{}");
+        Files.delete(served.resolve(ChatTokenizer.CONFIG));
+
+        Path folder = PretrainedDecoder.fetch(MODEL, hub()).folder();
+
+        assertThat(requests).endsWith("def456/model.safetensors");
+        assertThat(folder.resolve("generation_config.json")).exists();
+        assertThat(folder.resolve(ChatTokenizer.CONFIG)).doesNotExist();
+        commit = "987654";
+        requests.clear();
+        PretrainedDecoder.fetch(MODEL, hub());
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void aRefusalOfTheHostOfTheFilesIsNotBlamedOnTheHubOrTheModel() throws IOException {
+        for (int code : List.of(403, 404)) {
+            String host = serve(status(code));
+            faults.add(exchange -> {
+                exchange.getResponseHeaders().add("Location", host + "/weights");
+                exchange.sendResponseHeaders(302, -1);
+            });
+            assertThatThrownBy(() -> PretrainedDecoder.fetch(MODEL, hub()))
+                    .hasMessageContainingAll("DOWNLOAD_FAILED", host + " (HTTP " + code + ")", "firewall")
+                    .hasMessageNotContaining("HF_TOKEN");
+        }
+        assertThat(waits).isEmpty();
     }
 
     @Test
@@ -207,7 +284,7 @@ class HubDownloadTest {
         hub().file(MODEL, ModelHub.TOKENIZER);
         environment.put("HF_TOKEN", "hf_given");
         hub().file(MODEL, ModelHub.WEIGHTS);
-        assertThat(tokens).containsExactly("Bearer hf_saved", "null", "Bearer hf_given");
+        assertThat(tokens.stream().distinct()).containsExactly("Bearer hf_saved", "null", "Bearer hf_given");
     }
 
     @Test
@@ -261,7 +338,7 @@ class HubDownloadTest {
         assertThatThrownBy(() -> PretrainedDecoder.fetch(MODEL, hub())).hasMessageContaining("AUTONET_HEAP");
         assertThatThrownBy(() -> PretrainedDecoder.fetchForGeneration(MODEL, Quantization.NONE, hub()))
                 .hasMessageContaining("AUTONET_HEAP");
-        assertThat(requests).containsExactly("main/config.json");
+        assertThat(requests).containsOnly("main/config.json");
     }
 
     @Test

@@ -27,9 +27,17 @@ public record SentenceModules(Pooling pooling, Optional<String> unsupported) {
     private static final String MODE_PREFIX = "pooling_mode_";
 
     public static boolean hasPooling(Path folder) {
+        return steps(folder).stream().anyMatch(type -> type.matches("(.*\\.)?Pooling"));
+    }
+
+    /** The types of the steps, in order. Those of sentence-transformers itself lack their package, which its versions change. */
+    public static List<String> steps(Path folder) {
         return Files.exists(folder.resolve(MODULES))
-                && ConfigFile.read(folder.resolve(MODULES)).findValuesAsText("type").stream()
-                        .anyMatch(type -> type.endsWith(".Pooling"));
+                ? ConfigFile.read(folder.resolve(MODULES))
+                        .valueStream()
+                        .map(step -> step.path("type").asText().replaceFirst("^sentence_transformers\\.(.*\\.)?", ""))
+                        .toList()
+                : List.of();
     }
 
     /** The steps for a head that is trained on the encoder, which adds no prompt to its texts. */

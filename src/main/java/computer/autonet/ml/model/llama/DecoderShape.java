@@ -111,7 +111,7 @@ public record DecoderShape(
         requireRange("attention heads", heads, 64);
         requireRange("key-value heads", keyValueHeads, heads);
         requireRange("units per head", headSize, 256);
-        requireRange("intermediate units", intermediate, 16_384);
+        requireRange("intermediate units", intermediate, 32_768);
         requireRange("vocabulary entries", vocabulary, MAX_VOCABULARY);
         requireRange("positions", positions, ExampleSchema.MAX_TOKENS);
         if (heads % keyValueHeads != 0 || headSize % 2 != 0) {

@@ -206,6 +206,6 @@ public record LlamaConfig(DecoderShape shape, float[] frequencies, StoredTensor.
                 TrainingException.Reason.RECIPE_INVALID,
                 problem,
                 "use a model of type " + String.join(", ", TYPES)
-                        + ", such as HuggingFaceTB/SmolLM2-135M-Instruct; a text classifier needs --text and --label");
+                        + ", such as HuggingFaceTB/SmolLM2-135M-Instruct; for a text classifier, give train --text and --label");
     }
 }
