@@ -491,6 +491,18 @@ class ArchitectureTest {
             .resideInAPackage(ROOT + "ml.model.(*)..");
 
     @ArchTest
+    static final ArchRule modelsRunOnTheirBackEnd = noClasses()
+            .that()
+            .resideInAnyPackage(ROOT + "ml.model..", ROOT + "ml.language..", ROOT + "ml.inference..")
+            // Training by rewards and the folding of a graph's constants are defined only on the CPU.
+            .and()
+            .haveNameNotMatching(".*[.](TreeDecoder|GraphStage)([$].*)?")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(".*[.]Cpu(Ops|Tensor)")
+            .because("a model is written once, against Ops, and gets its pass from a Backend");
+
+    @ArchTest
     static final ArchRule mlUsesOnlyPortsAndRules = noClasses()
             .that()
             .resideInAPackage(ROOT + "ml..")
@@ -570,7 +582,7 @@ class ArchitectureTest {
     static final ArchRule device = only("ml.device", "port", "base", ROOT + "ml.tensor", "com.sun.jna");
 
     @ArchTest
-    static final ArchRule tensor = only("ml.tensor", "jdk.incubator.vector", "com.sun.management");
+    static final ArchRule tensor = only("ml.tensor", "port", "jdk.incubator.vector", "com.sun.management");
 
     @ArchTest
     static final ArchRule weights = only("ml.weights", "port", "com.fasterxml.jackson", "com.google.protobuf");

@@ -77,7 +77,7 @@ public final class LanguageReference {
     private static float[] logits(Path folder) {
         SavedModel model = LanguageModels.load(folder.toString(), note -> {});
         LlamaDecoder.Sequence sequence =
-                new LlamaDecoder(model.open(1), model.parameters().toArray(), 1).newSequence();
+                new LlamaDecoder(model.open(1), model.parameters().toArray()).newSequence();
         IntStream.range(1, 6).forEach(sequence::append);
         return sequence.append(6);
     }
@@ -106,7 +106,7 @@ public final class LanguageReference {
             FloatBuffer expected =
                     FloatBuffer.wrap(reference.tensor(folder.toString()).values());
             LlamaDecoder.Sequence sequence =
-                    new LlamaDecoder(model.open(1), model.parameters().toArray(), 1).newSequence();
+                    new LlamaDecoder(model.open(1), model.parameters().toArray()).newSequence();
             float difference = 0;
             for (int id : ids) {
                 for (float logit : sequence.append(id)) {

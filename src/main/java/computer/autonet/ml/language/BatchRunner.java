@@ -1,7 +1,6 @@
 package computer.autonet.ml.language;
 
 import computer.autonet.ml.model.llama.LlamaDecoder;
-import computer.autonet.ml.tensor.KeyValueCache;
 import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.support.ProgressMeter;
 import java.util.ArrayList;
@@ -32,10 +31,8 @@ final class BatchRunner implements AutoCloseable {
     BatchRunner(LlamaDecoder decoder, int threads, HeapShare.Weights weights) {
         this.decoder = decoder;
         HeapShare share = HeapShare.open(weights);
-        long pageBytes = decoder.cacheBytesPerToken() * KeyValueCache.PAGE_TOKENS;
         this.heap = share;
-        this.scheduler = new BatchScheduler(
-                decoder, threads, () -> (int) Math.min(Integer.MAX_VALUE, share.cacheBytes() / pageBytes));
+        this.scheduler = new BatchScheduler(decoder, threads, () -> decoder.devicePages().orElseGet(() -> decoder.heapPages(share.cacheBytes())));
     }
 
     LlamaDecoder decoder() {
@@ -161,5 +158,6 @@ final class BatchRunner implements AutoCloseable {
     @Override
     public void close() {
         heap.close();
+        decoder.close();
     }
 }

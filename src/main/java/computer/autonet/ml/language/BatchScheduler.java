@@ -2,7 +2,9 @@ package computer.autonet.ml.language;
 
 import computer.autonet.ml.model.llama.LlamaDecoder;
 import computer.autonet.ml.model.llama.LlamaDecoder.Sequence;
+import computer.autonet.ml.tensor.Batching;
 import computer.autonet.ml.tensor.KeyValueCache;
+import computer.autonet.ml.tensor.NextToken;
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.port.language.GenerationException;
 import java.util.ArrayDeque;
@@ -19,14 +21,8 @@ import java.util.function.IntSupplier;
  * only when a token is computed, never its value. It has no clock and no threads of its own, and is for one thread at a time.
  */
 final class BatchScheduler {
-    /** Bounds the logits of a step. */
-    static final int MAX_RUNNING = 64;
-
-    /** Prompt tokens in a step. This bounds its memory, and the wait of a new request or a cancellation. */
-    static final int PREFILL_TOKENS = 128;
-
-    /** The same while some task needs only one token, which is delayed by the others'. */
-    static final int SHARED_PREFILL_TOKENS = 32;
+    /** While some task needs only one token, which the others' delay, a step has this many times fewer prompt tokens. */
+    private static final int SHARED_PREFILL_DIVISOR = 4;
 
     /** Each scored token has a row of logits. */
     static final int MAX_SCORED_TOKENS = 64;
@@ -50,6 +46,7 @@ final class BatchScheduler {
     }
 
     private final LlamaDecoder decoder;
+    private final Batching batching;
     private final ParallelLoop loop;
     private final IntSupplier capacity;
     private final PrefixCache cache = new PrefixCache();
@@ -67,6 +64,7 @@ final class BatchScheduler {
     /** {@code capacity} gives the pages that running tasks and the prefix cache may hold together. */
     BatchScheduler(LlamaDecoder decoder, int threads, IntSupplier capacity) {
         this.decoder = decoder;
+        this.batching = decoder.batching();
         this.loop = new ParallelLoop(threads);
         this.capacity = capacity;
     }
@@ -121,9 +119,10 @@ final class BatchScheduler {
     }
 
     private void keep(Running stopped) {
-        int limit = stopped.task.cachedTokens();
-        Sequence kept = limit < stopped.sequence.length() ? stopped.sequence.fork(limit) : stopped.sequence;
-        stopped.task.cacheOwner().ifPresent(owner -> cache.add(owner, stopped.task.tokens(), kept));
+        try (Sequence sequence = stopped.sequence) {
+            int kept = Math.min(stopped.task.cachedTokens(), sequence.length());
+            stopped.task.cacheOwner().ifPresent(owner -> cache.add(owner, stopped.task.tokens(), sequence.fork(kept)));
+        }
     }
 
     private void evict(int freePages) {
@@ -143,10 +142,11 @@ final class BatchScheduler {
 
     private void admit(int pages) {
         boolean passing = false;
-        for (Iterator<DecodingTask> each = waiting.iterator(); each.hasNext() && running.size() < MAX_RUNNING; ) {
+        int reserved = reservedPages();
+        for (Iterator<DecodingTask> each = waiting.iterator(); each.hasNext() && running.size() < batching.sequences(); ) {
             DecodingTask task = each.next();
             // A spare page for each running task keeps a new one from being preempted at once.
-            boolean fits = reservedPages() + running.size() + pagesFor(task) <= pages;
+            boolean fits = reserved + running.size() + pagesFor(task) <= pages;
             if (pagesFor(task) > pages) {
                 each.remove();
                 task.fail(tooLarge(pages));
@@ -157,6 +157,7 @@ final class BatchScheduler {
                 // If the fork runs out of memory, the task must still be in a list, or its caller would wait for ever.
                 running.add(new Running(task, longestPrefix(task)));
                 each.remove();
+                reserved += pagesFor(task);
                 overtakes = passing ? overtakes + 1 : 0;
             } else {
                 passing = true;
@@ -164,12 +165,13 @@ final class BatchScheduler {
         }
     }
 
-    private static GenerationException tooLarge(int pages) {
+    private GenerationException tooLarge(int pages) {
+        boolean heap = decoder.devicePages().isEmpty();
         return new GenerationException(
                 GenerationException.Reason.CACHE_FULL,
-                "the heap has room for the keys and values of " + (long) pages * KeyValueCache.PAGE_TOKENS
+                (heap ? "the heap" : "the device") + " has room for the keys and values of " + (long) pages * KeyValueCache.PAGE_TOKENS
                         + " tokens, and the request needs more",
-                "shorten the prompt or the reply, or set a larger AUTONET_HEAP");
+                "shorten the prompt or the reply, or " + (heap ? "set a larger AUTONET_HEAP" : "use a device with more memory"));
     }
 
     /** Tasks that arrive together would otherwise each compute their common beginning. */
@@ -217,17 +219,18 @@ final class BatchScheduler {
                         .sorted(Comparator.comparingInt(Running::unread))
                         .toList();
         largestBatch = Math.max(largestBatch, batch.size());
-        List<List<float[]>> logits;
+        List<List<NextToken>> logits;
         try {
             logits = decoder.append(inputs(batch, onlyRows));
         } catch (RuntimeException | Error e) {
             running.clear();
+            batch.forEach(each -> each.sequence.close());
             batch.forEach(each -> each.task.fail(e));
             return;
         }
         batch.forEach(each -> each.task.setReadTokens(each.sequence.length()));
         // Choosing a token takes several passes over its logits.
-        long cost = 4L * batch.size() * decoder.shape().vocabulary();
+        long cost = 4L * batch.stream().filter(each -> !each.task.isGreedy()).count() * decoder.shape().vocabulary();
         loop.runEach(batch.size(), cost, i -> deliver(logits.get(i), batch.get(i).task));
     }
 
@@ -235,8 +238,8 @@ final class BatchScheduler {
      * Each task gets at least one token. Prompts share the rest equally, and the shorter ones, first in the batch, pass on what they
      * leave. Among rows of files the oldest take all that they need, or a piece's longest row would end with the next piece.
      */
-    private static List<LlamaDecoder.Input> inputs(List<Running> batch, boolean onlyRows) {
-        int budget = !onlyRows && batch.get(0).unread() == 1 ? SHARED_PREFILL_TOKENS : PREFILL_TOKENS;
+    private List<LlamaDecoder.Input> inputs(List<Running> batch, boolean onlyRows) {
+        int budget = batching.promptTokens() / (!onlyRows && batch.get(0).unread() == 1 ? SHARED_PREFILL_DIVISOR : 1);
         List<LlamaDecoder.Input> inputs = new ArrayList<>();
         for (Running each : batch) {
             int from = each.sequence.length();
@@ -246,12 +249,12 @@ final class BatchScheduler {
             inputs.add(new LlamaDecoder.Input(
                     each.sequence,
                     Arrays.copyOfRange(each.task.tokens(), from, to),
-                    Math.max(0, to - each.task.firstWanted())));
+                    Math.max(0, to - each.task.firstWanted()), each.task.isGreedy()));
         }
         return inputs;
     }
 
-    private static void deliver(List<float[]> logits, DecodingTask task) {
+    private static void deliver(List<NextToken> logits, DecodingTask task) {
         try {
             logits.forEach(task::accept);
         } catch (RuntimeException | Error e) {

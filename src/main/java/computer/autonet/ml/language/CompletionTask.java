@@ -1,9 +1,11 @@
 package computer.autonet.ml.language;
 
+import computer.autonet.ml.tensor.NextToken;
 import computer.autonet.port.language.GeneratedText.Finish;
 import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.OutputGrammar;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -60,17 +62,30 @@ final class CompletionTask extends DecodingTask {
     }
 
     @Override
-    void accept(float[] logits) {
+    boolean isGreedy() {
+        return constraint.isEmpty() && sampler.isGreedy();
+    }
+
+    @Override
+    void accept(NextToken row) {
         if (hasEnded()) {
             return;
         }
-        try {
-            constraint.ifPresent(grammar -> grammar.mask(logits));
-        } catch (OutputGrammar.LimitException e) {
-            end(Finish.GRAMMAR_LIMIT);
-            return;
+        if (row instanceof NextToken.Logits logits) {
+            try {
+                constraint.ifPresent(grammar -> grammar.mask(logits.values()));
+            } catch (OutputGrammar.LimitException e) {
+                end(Finish.GRAMMAR_LIMIT);
+                return;
+            }
+            advance(sampler.next(logits.values()));
+        } else {
+            var best = (NextToken.Best) row;
+            advance(new TokenSampler.Choice(best.id(), Logprobs.of(best), List.of()));
         }
-        TokenSampler.Choice choice = sampler.next(logits);
+    }
+
+    private void advance(TokenSampler.Choice choice) {
         boolean complete = constraint.isPresent() && constraint.get().advance(choice.id());
         boolean endToken = endTokens.contains(choice.id());
         boolean differs = expected != null && (chosen == expected.length || expected[chosen] != choice.id());

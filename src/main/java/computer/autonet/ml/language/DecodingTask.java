@@ -1,5 +1,6 @@
 package computer.autonet.ml.language;
 
+import computer.autonet.ml.tensor.NextToken;
 import computer.autonet.port.language.GeneratedToken;
 import java.util.Arrays;
 import java.util.List;
@@ -31,8 +32,11 @@ abstract sealed class DecodingTask permits CompletionTask, ScoringTask {
     /** The position of the first token after which logits are still wanted. They are also wanted after all later ones. */
     abstract int firstWanted();
 
-    /** Takes the logits after {@link #firstWanted}, and may overwrite them. */
-    abstract void accept(float[] logits);
+    /** Whether it needs only the best token of each row of logits, which a device then picks itself. */
+    abstract boolean isGreedy();
+
+    /** Takes the logits after {@link #firstWanted}, or their best token if it {@link #isGreedy}. */
+    abstract void accept(NextToken row);
 
     /** The model's input so far. The array never changes. */
     final int[] tokens() {

@@ -138,8 +138,7 @@ public final class LanguageModels {
         try {
             decoder = new LlamaDecoder(
                     ComputeEngine.place(family.openForGeneration(model, origin, threads), backend),
-                    model.parameters().toArray(),
-                    threads);
+                    model.parameters().toArray());
             tokenizer = loading.join();
         } catch (RuntimeException e) {
             var unused = loading.thenAccept(ChatTokenizer::close);

@@ -1,6 +1,6 @@
 package computer.autonet.ml.language;
 
-import computer.autonet.ml.tensor.kernel.RowSoftmax;
+import computer.autonet.ml.tensor.NextToken;
 import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.GenerationException;
 import java.util.ArrayList;
@@ -14,26 +14,20 @@ final class Logprobs {
 
     Logprobs(float[] logits) {
         this.logits = logits;
-        this.best = largestFinite(logits);
-        this.bestLogprob = StrictMath.log(RowSoftmax.of(logits, 1)[best]);
+        NextToken.Best largest = NextToken.Best.of(logits);
+        this.best = largest.id();
+        this.bestLogprob = of(largest);
     }
 
-    private static int largestFinite(float[] logits) {
-        int largest = 0;
-        float max = logits[0];
-        for (int id = 0; id < logits.length; id++) {
-            if (!Float.isFinite(logits[id])) {
-                throw new GenerationException(
-                        GenerationException.Reason.MODEL_UNSUPPORTED,
-                        "the model's logits overflow",
-                        "train it again with a smaller --learning-rate");
-            }
-            if (logits[id] > max) {
-                max = logits[id];
-                largest = id;
-            }
+    /** Throws MODEL_UNSUPPORTED if the row had no best token. */
+    static double of(NextToken.Best best) {
+        if (best.equals(NextToken.Best.OVERFLOW)) {
+            throw new GenerationException(
+                    GenerationException.Reason.MODEL_UNSUPPORTED,
+                    "the model's logits overflow",
+                    "train it again with a smaller --learning-rate");
         }
-        return largest;
+        return StrictMath.log(best.probability());
     }
 
     /** The most probable token, and the lowest id in a tie. */

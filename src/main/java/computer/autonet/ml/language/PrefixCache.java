@@ -2,6 +2,7 @@ package computer.autonet.ml.language;
 
 import computer.autonet.ml.model.llama.LlamaDecoder.Sequence;
 import computer.autonet.ml.tensor.KeyValueCache;
+import computer.autonet.ml.tensor.PageStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -32,7 +33,7 @@ final class PrefixCache {
     private final List<Entry> entries = new ArrayList<>();
 
     /** The number of entries that hold each page. */
-    private final IdentityHashMap<KeyValueCache.Page, Integer> holders = new IdentityHashMap<>();
+    private final IdentityHashMap<PageStore.Page, Integer> holders = new IdentityHashMap<>();
 
     /** The number of equal tokens at the start of both arrays, up to {@code limit}. */
     static int commonPrefix(int[] a, int[] b, int limit) {
@@ -61,17 +62,18 @@ final class PrefixCache {
     /** Takes over a sequence, which has the first of these tokens. The caller then calls {@link #shrinkTo}. */
     void add(String owner, int[] tokens, Sequence sequence) {
         if (sequence.length() == 0) {
+            sequence.close();
             return;
         }
         var added = new Entry(owner, tokens, sequence);
         for (Entry entry : List.copyOf(entries)) {
             int common = entry.common(owner, added.tokens, added.sequence.length());
-            if (common == added.sequence.length()) {
-                added = entry;
-            }
-            if (common == entry.sequence.length() || added.equals(entry)) {
+            boolean contains = common == added.sequence.length();
+            if (contains || common == entry.sequence.length()) {
                 entries.remove(entry);
                 count(entry, -1);
+                (contains ? added : entry).sequence.close();
+                added = contains ? entry : added;
             }
         }
         entries.add(added);
@@ -85,18 +87,20 @@ final class PrefixCache {
             Entry oldest = entries.get(0);
             int kept = oldest.sequence.pages().size() - (pages() - maxPages);
             count(oldest, -1);
-            if (kept > 0) {
-                oldest.sequence = oldest.sequence.fork(kept * KeyValueCache.PAGE_TOKENS);
-                count(oldest, 1);
-            } else {
-                entries.remove(0);
+            try (Sequence whole = oldest.sequence) {
+                if (kept > 0) {
+                    oldest.sequence = whole.fork(kept * KeyValueCache.PAGE_TOKENS);
+                    count(oldest, 1);
+                } else {
+                    entries.remove(0);
+                }
             }
         }
         return before - pages();
     }
 
     private void count(Entry entry, int change) {
-        for (KeyValueCache.Page page : entry.sequence.pages()) {
+        for (PageStore.Page page : entry.sequence.pages()) {
             holders.merge(page, change, (held, more) -> held + more == 0 ? null : held + more);
         }
     }

@@ -1,5 +1,6 @@
 package computer.autonet.ml.language;
 
+import computer.autonet.ml.tensor.NextToken;
 import computer.autonet.port.language.GeneratedToken;
 import java.util.Arrays;
 import java.util.Optional;
@@ -22,8 +23,13 @@ final class ScoringTask extends DecodingTask {
     }
 
     @Override
-    void accept(float[] logits) {
-        var logprobs = new Logprobs(logits);
+    boolean isGreedy() {
+        return false;
+    }
+
+    @Override
+    void accept(NextToken row) {
+        var logprobs = new Logprobs(((NextToken.Logits) row).values());
         int id = prompt[++scored];
         emit(new GeneratedToken(id, "", logprobs.of(id), logprobs.top(topLogprobs)));
         if (scored == prompt.length - 1) {

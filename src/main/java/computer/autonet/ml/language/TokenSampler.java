@@ -39,13 +39,21 @@ final class TokenSampler {
         Arrays.stream(prompt).forEach(seen::set);
     }
 
+    /** Whether each choice is the best token of the unchanged logits, without any alternatives. */
+    boolean isGreedy() {
+        return settings.temperature() < MIN_TEMPERATURE && !adjusts() && settings.topLogprobs() == 0;
+    }
+
+    private boolean adjusts() {
+        return !settings.adjustments().equals(LogitAdjustments.NONE) || settings.controls().repetitionPenalty() != 1;
+    }
+
     /** Chooses the next token. Its log probability is that of these logits, before any adjustment. */
     Choice next(float[] logits) {
         var logprobs = new Logprobs(logits);
         float[] adjusted = logits;
         int best = logprobs.best();
-        if (!settings.adjustments().equals(LogitAdjustments.NONE)
-                || settings.controls().repetitionPenalty() != 1) {
+        if (adjusts()) {
             adjusted = adjust(logits.clone());
             best = TrainableModel.mostProbable(adjusted);
         }

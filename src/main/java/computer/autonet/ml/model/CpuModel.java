@@ -30,8 +30,9 @@ public record CpuModel(
         implements TrainableModel, BackendSwitchable<TrainableModel> {
     private static final float SMALL_WEIGHT = 1e-4f;
 
-    private interface OutputVisitor {
-        void visit(int index, float[] output, float loss);
+    private interface PartVisitor {
+        /** Runs one pass over these examples. */
+        void visit(Function<String, FloatMatrix> weights, int[] part);
     }
 
     @Override
@@ -116,49 +117,66 @@ public record CpuModel(
     public Trainer.Measured evaluate(float[] parameters, EncodedExamples examples) {
         double[] losses = new double[examples.count()];
         int[] outcomes = new int[examples.count()];
-        infer(parameters, examples, (index, output, loss) -> {
-            double capped = loss < objective.maxLoss() ? loss : objective.maxLoss();
-            losses[index] = capped * classWeights.weight(examples, index);
-            outcomes[index] = objective.outcome(output, examples, index);
+        forEachPart(parameters, examples, network.microBatches(examples, all(examples)), (weights, part) -> {
+            Inferred result = backend.run(ops -> withLosses(ops, weights, examples, part));
+            for (int i = 0; i < part.length; i++) {
+                double capped = result.losses[i] < objective.maxLoss() ? result.losses[i] : objective.maxLoss();
+                losses[part[i]] = capped * classWeights.weight(examples, part[i]);
+                outcomes[part[i]] = objective.outcome(row(result.outputs, i), examples, part[i]);
+            }
         });
         return objective.summarize(losses, outcomes, examples);
     }
 
     @Override
     public float[][] predict(float[] parameters, EncodedExamples inputs) {
-        float[][] predictions = new float[inputs.count()][];
-        infer(parameters, inputs, (index, output, loss) -> predictions[index] = objective.prediction(output));
+        float[][] predictions = infer(parameters, inputs);
+        Arrays.setAll(predictions, i -> objective.prediction(predictions[i]));
         return predictions;
     }
 
     @Override
     public RawOutputs outputs(float[] parameters, EncodedExamples examples) {
-        float[][] values = new float[examples.count()][];
-        infer(parameters, examples, (index, output, loss) -> values[index] = output);
-        return new RawOutputs(values, new LabelLoss(examples, classWeights));
+        return new RawOutputs(infer(parameters, examples), new LabelLoss(examples, classWeights));
     }
 
-    private void infer(float[] parameters, EncodedExamples examples, OutputVisitor visitor) {
+    private float[][] infer(float[] parameters, EncodedExamples examples) {
+        float[][] outputs = new float[examples.count()][];
+        List<int[]> parts = network.inferenceBatches(examples, all(examples), backend.batching());
+        forEachPart(parameters, examples, parts, (weights, part) -> {
+            float[] values = backend.infer(ops -> outputs(ops, weights, examples, part));
+            for (int i = 0; i < part.length; i++) {
+                outputs[part[i]] = row(values, i);
+            }
+        });
+        return outputs;
+    }
+
+    private static int[] all(EncodedExamples examples) {
+        return IntStream.range(0, examples.count()).toArray();
+    }
+
+    private float[] row(float[] outputs, int row) {
+        return Arrays.copyOfRange(outputs, row * objective.outputs(), (row + 1) * objective.outputs());
+    }
+
+    private void forEachPart(float[] parameters, EncodedExamples examples, List<int[]> parts, PartVisitor visitor) {
         Function<String, FloatMatrix> weights = network.layout().bind(slot -> slot.read(parameters));
-        int width = objective.outputs();
         try (var meter = ProgressMeter.start("evaluating", examples.count(), "examples")) {
-            for (int[] part : network.microBatches(
-                    examples, IntStream.range(0, examples.count()).toArray())) {
-                Inferred result = backend.run(ops -> infer(ops, weights, examples, part));
-                for (int i = 0; i < part.length; i++) {
-                    visitor.visit(
-                            part[i],
-                            Arrays.copyOfRange(result.outputs(), i * width, (i + 1) * width),
-                            result.losses()[i]);
-                }
+            for (int[] part : parts) {
+                visitor.visit(weights, part);
                 meter.advance(part.length);
             }
         }
     }
 
+    private <T> float[] outputs(Ops<T> ops, Function<String, FloatMatrix> weights, EncodedExamples examples, int[] part) {
+        return ops.values(network.infer(ops, weights.andThen(ops::constant), examples, part));
+    }
+
     private record Inferred(float[] outputs, float[] losses) {}
 
-    private <T> Inferred infer(
+    private <T> Inferred withLosses(
             Ops<T> ops, Function<String, FloatMatrix> weights, EncodedExamples examples, int[] part) {
         T outputs = network.infer(ops, weights.andThen(ops::constant), examples, part);
         return new Inferred(ops.values(outputs), objective.losses(ops, outputs, examples, part));

@@ -1,12 +1,11 @@
 package computer.autonet.ml.model;
 
-import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.Backend;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.TrainableModel;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /** A network whose head reads the output of pretrained layers. */
 public interface FrozenEncoder {
@@ -17,14 +16,12 @@ public interface FrozenEncoder {
     void use(FeatureSource source);
 
     /** Runs the frozen layers, without a cache. An example's features do not depend on the others. */
-    List<float[]> features(Ops<?> ops, EncodedExamples examples, int[] indices);
+    List<float[]> features(Backend backend, EncodedExamples examples);
 
     /** Computes the features of a set; empty unless the model has a frozen encoder. */
     static Optional<Function<EncodedExamples, List<float[]>>> of(TrainableModel model) {
         if (model instanceof CpuModel cpu && cpu.network() instanceof FrozenEncoder encoder && encoder.isFrozen()) {
-            return Optional.of(examples -> cpu.backend()
-                    .run(ops -> encoder.features(
-                            ops, examples, IntStream.range(0, examples.count()).toArray())));
+            return Optional.of(examples -> encoder.features(cpu.backend(), examples));
         }
         return Optional.empty();
     }

@@ -2,6 +2,7 @@ package computer.autonet.ml.model;
 
 import computer.autonet.base.Tables;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.ml.weights.StoredTensor;
@@ -135,9 +136,33 @@ public final class FrozenWeights {
         return Objects.requireNonNull(stored.get(name), name);
     }
 
-    /** Empty once {@link #get} has decoded the tensor. */
-    public Optional<StoredTensor> findStored(String name) {
-        return Optional.ofNullable(stored.get(name));
+    /** A view of a declared matrix, which stays in its blob until a back end needs it as floats. Thread-safe. */
+    public FrozenMatrix view(String name) {
+        int[] shape = Tables.at(shapes, name);
+        int columns = shape[1];
+        return FrozenMatrix.view(shape[0], columns, new FrozenMatrix.PlainRows() {
+            @Override
+            public void read(int row, float[] target, int offset) {
+                StoredTensor tensor = stored.get(name);
+                if (tensor == null) {
+                    System.arraycopy(get(name).values(), row * columns, target, offset, columns);
+                } else {
+                    tensor.decode(row * columns, columns, target, offset);
+                }
+            }
+
+            @Override
+            public Optional<FloatMatrix> decoded() {
+                return Optional.of(get(name));
+            }
+
+            @Override
+            public Optional<ByteBuffer> stored() {
+                return Optional.ofNullable(stored.get(name))
+                        .filter(tensor -> tensor.encoding() == StoredTensor.Encoding.F32)
+                        .map(StoredTensor::bytes);
+            }
+        });
     }
 
     /** Encodes tensors as blobs by name, asking {@code source} for one tensor at a time. */

@@ -2,10 +2,12 @@ package computer.autonet.ml.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.tensor.RotaryAngles;
+import computer.autonet.ml.tensor.RotaryTable;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.TrainingException;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 
@@ -62,11 +64,18 @@ public record LocalAttention(int window, long layers) {
         return ((layers >>> layer) & 1) != 0;
     }
 
-    /** The angles of each layer. The first half of the frequencies is for global layers, and the second for local ones. */
-    public IntFunction<RotaryAngles> angles(int[] positions, float[] frequencies) {
+    /**
+     * From a batch's positions to the angles of each layer. The first half of the frequencies is for global layers, and the second for
+     * local ones.
+     */
+    public Function<int[], IntFunction<RotaryAngles>> rotation(float[] frequencies) {
         int half = frequencies.length / 2;
-        var global = RotaryAngles.of(positions, Arrays.copyOf(frequencies, half));
-        var local = RotaryAngles.of(positions, Arrays.copyOfRange(frequencies, half, frequencies.length));
-        return layer -> includes(layer) ? local : global;
+        var globalTable = new RotaryTable(Arrays.copyOf(frequencies, half));
+        var localTable = new RotaryTable(Arrays.copyOfRange(frequencies, half, frequencies.length));
+        return positions -> {
+            RotaryAngles global = globalTable.angles(positions);
+            RotaryAngles local = localTable.angles(positions);
+            return layer -> includes(layer) ? local : global;
+        };
     }
 }

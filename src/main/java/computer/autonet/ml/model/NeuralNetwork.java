@@ -1,5 +1,6 @@
 package computer.autonet.ml.model;
 
+import computer.autonet.ml.tensor.Batching;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.port.training.EncodedExamples;
@@ -25,6 +26,11 @@ public interface NeuralNetwork {
 
     /** Splits a batch into parts of bounded memory. The split decides the order in which gradients are summed. */
     List<int[]> microBatches(EncodedExamples examples, int[] indices);
+
+    /** The parts for a back end with these sizes when no gradient is needed. They change no result. */
+    default List<int[]> inferenceBatches(EncodedExamples examples, int[] indices, Batching batching) {
+        return microBatches(examples, indices);
+    }
 
     /** The logits, or the standardized prediction, of each of these examples. */
     <T> T forward(Ops<T> ops, Function<String, T> parameters, EncodedExamples examples, int[] indices);

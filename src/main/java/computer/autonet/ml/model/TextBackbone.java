@@ -1,6 +1,8 @@
 package computer.autonet.ml.model;
 
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.port.training.DeviceFootprint;
+import computer.autonet.port.training.Quantization;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,6 +34,9 @@ public interface TextBackbone {
 
     /** Throws ENGINE_UNAVAILABLE unless the heap suffices for texts of this length. */
     void requireRoom(int maxTokens, int loraRank);
+
+    /** What a pass over this many tokens without gradients needs on a device (KERNEL-15). */
+    DeviceFootprint inferenceFootprint(Quantization quantization, int tokens);
 
     /**
      * Declares the tensors. The layers can run once these are loaded.

@@ -4,29 +4,70 @@ import computer.autonet.ml.tensor.kernel.Gemm;
 import computer.autonet.ml.tensor.kernel.Kernels;
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.ml.tensor.kernel.RightOperand;
+import computer.autonet.ml.tensor.quantized.Int8Matrix;
 import computer.autonet.ml.tensor.quantized.QuantizedMatrix;
 import computer.autonet.ml.tensor.quantized.QuantizedProduct;
-import computer.autonet.ml.tensor.quantized.WeightFormat;
+import computer.autonet.ml.tensor.quantized.RoundedMatrix;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A large weight that is held once, in 16 bits if that loses nothing. The same copy serves products in both directions and embedding
- * lookups. One that is {@linkplain WeightFormat#view quantized} serves only inference on the CPU. Thread-safe.
+ * A large weight that is held once: as floats, in 16 bits if that loses nothing, or quantized. The same copy serves products and
+ * embedding lookups, and a device uploads it once. A quantized one has no gradient. Thread-safe, and compared by identity.
  */
 public final class FrozenMatrix {
+    /** Each format has its own product. */
+    public enum Format {
+        /** Exact values (KERNEL-01), which {@link FrozenRows} encodes. */
+        FLOAT,
+        /** As {@link Int8Matrix} (KERNEL-16). */
+        INT8,
+        /** As {@link Int4Matrix} (KERNEL-17). */
+        INT4,
+        /** As {@link RoundedMatrix} (KERNEL-19). */
+        ENCODER_INT8
+    }
+
     /** Decodes rows. */
     public interface RowReader {
         void read(int row, float[] target, int offset);
     }
 
+    /** Exact values that stay with their owner, in row-major order. Thread-safe. */
+    public interface PlainRows extends RowReader {
+        /** All rows, if the owner decodes them itself. */
+        default Optional<FloatMatrix> decoded() {
+            return Optional.empty();
+        }
+
+        /** All rows as little-endian binary32, if the owner has them so. */
+        default Optional<ByteBuffer> stored() {
+            return Optional.empty();
+        }
+    }
+
+    /** Exact values in the layout of the CPU's kernels. */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    private record Blocks(FrozenBlock[] blocks, int columns) implements RowReader {
+        @Override
+        public void read(int row, float[] target, int offset) {
+            FrozenBlock block = blocks[row / FrozenBlock.ROWS];
+            for (int k = 0; k < columns; k++) {
+                target[offset + k] = block.get(row % FrozenBlock.ROWS, k);
+            }
+        }
+    }
+
     private final int rows;
     private final int columns;
-    private final FrozenBlock[] blocks;
+    private final Format format;
+    private final RowReader storage;
     private final boolean bf16;
-    private final @Nullable QuantizedMatrix quantized;
     private @Nullable FloatMatrix dense;
 
     /** Reads each row once, in ascending order, and does not keep the reader. */
@@ -35,20 +76,45 @@ public final class FrozenMatrix {
     }
 
     FrozenMatrix(int rows, int columns, FrozenBlock[] blocks) {
-        this(rows, columns, blocks, null);
+        this(rows, columns, Format.FLOAT, new Blocks(blocks, columns));
     }
 
     public FrozenMatrix(QuantizedMatrix quantized) {
-        this(quantized.rows(), quantized.columns(), new FrozenBlock[0], quantized);
+        this(quantized.rows(), quantized.columns(), quantized instanceof Int8Matrix ? Format.INT8 : Format.INT4, quantized);
     }
 
-    private FrozenMatrix(int rows, int columns, FrozenBlock[] blocks, @Nullable QuantizedMatrix quantized) {
+    private FrozenMatrix(int rows, int columns, Format format, RowReader storage) {
         this.rows = rows;
         this.columns = columns;
-        this.blocks = blocks;
-        this.quantized = quantized;
-        this.bf16 =
-                quantized == null && Arrays.stream(blocks).allMatch(block -> block.format() == FrozenBlock.Format.BF16);
+        this.format = format;
+        this.storage = storage;
+        this.bf16 = storage instanceof Blocks held
+                && Arrays.stream(held.blocks).allMatch(block -> block.format() == FrozenBlock.Format.BF16);
+    }
+
+    /** Copies nothing, and reads the rows when they are needed. */
+    public static FrozenMatrix view(int rows, int columns, PlainRows values) {
+        return new FrozenMatrix(rows, columns, Format.FLOAT, values);
+    }
+
+    /** Shares the values. */
+    public static FrozenMatrix of(FloatMatrix values) {
+        return view(values.rows(), values.columns(), new PlainRows() {
+            @Override
+            public void read(int row, float[] target, int offset) {
+                System.arraycopy(values.values(), row * values.columns(), target, offset, values.columns());
+            }
+
+            @Override
+            public Optional<FloatMatrix> decoded() {
+                return Optional.of(values);
+            }
+        });
+    }
+
+    /** Rounds finite values to {@link Format#ENCODER_INT8}. */
+    public static FrozenMatrix rounded(FloatMatrix values) {
+        return new FrozenMatrix(values.rows(), values.columns(), Format.ENCODER_INT8, new RoundedMatrix(values));
     }
 
     private static FrozenBlock[] pack(int rows, int columns, RowReader reader) {
@@ -78,14 +144,29 @@ public final class FrozenMatrix {
         return columns;
     }
 
-    /** The transpose as a right operand for many rows. */
+    public Format format() {
+        return format;
+    }
+
+    /** The values in the form in which the host holds them. */
+    public RowReader storage() {
+        return storage;
+    }
+
+    /** The bytes of a matrix that is not {@link Format#FLOAT}, read-only and little-endian, in its format's layout. */
+    public ByteBuffer packed() {
+        ByteBuffer bytes = storage instanceof RoundedMatrix rounded ? rounded.bytes() : ((QuantizedMatrix) storage).bytes();
+        return bytes.asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** The transpose as a right operand for many rows. Like the methods below, it is for the formats of a decoder. */
     public RightOperand transposed(Kernels kernels) {
-        return quantized == null ? kernels.forward(this) : new QuantizedProduct(kernels, quantized);
+        return storage instanceof QuantizedMatrix quantized ? new QuantizedProduct(kernels, quantized) : kernels.forward(this);
     }
 
     /** {@code y += x thisᵀ}, by the fastest method for the number of rows. */
     public void project(Kernels kernels, FloatMatrix x, FloatMatrix y, ParallelLoop loop) {
-        if (quantized == null) {
+        if (format == Format.FLOAT) {
             kernels.project(x, this, y, loop);
         } else {
             transposed(kernels).multiplyAdd(x.view(), y.view(), loop);
@@ -93,10 +174,11 @@ public final class FrozenMatrix {
     }
 
     private FrozenBlock[] floatBlocks() {
-        if (quantized != null) {
-            throw new IllegalStateException("quantized weights serve only inference on the CPU");
+        if (storage instanceof Blocks held) {
+            return held.blocks;
         }
-        return blocks;
+        throw new IllegalStateException(
+                format == Format.FLOAT ? "these weights are not held in blocks" : "quantized weights serve only inference");
     }
 
     public int blocks() {
@@ -113,19 +195,16 @@ public final class FrozenMatrix {
         return bf16;
     }
 
+    /** A quantized value is its level times its scale. */
+    public void readRow(int row, float[] target, int offset) {
+        storage.read(Objects.checkIndex(row, rows), target, offset);
+    }
+
     /** The given rows, as in an embedding lookup. */
     public FloatMatrix select(int... indices) {
         FloatMatrix selected = FloatMatrix.zeros(indices.length, columns);
         for (int i = 0; i < indices.length; i++) {
-            Objects.checkIndex(indices[i], rows);
-            if (quantized != null) {
-                quantized.readRow(indices[i], selected.values(), i * columns);
-                continue;
-            }
-            FrozenBlock block = blocks[indices[i] / FrozenBlock.ROWS];
-            for (int k = 0; k < columns; k++) {
-                selected.values()[i * columns + k] = block.get(indices[i] % FrozenBlock.ROWS, k);
-            }
+            readRow(indices[i], selected.values(), i * columns);
         }
         return selected;
     }
@@ -133,7 +212,8 @@ public final class FrozenMatrix {
     /** All rows, always as the same object, so that another back end can keep them on its device. */
     public synchronized FloatMatrix dense() {
         if (dense == null) {
-            dense = select(IntStream.range(0, rows).toArray());
+            Optional<FloatMatrix> decoded = storage instanceof PlainRows plain ? plain.decoded() : Optional.empty();
+            dense = decoded.orElseGet(() -> select(IntStream.range(0, rows).toArray()));
         }
         return dense;
     }

@@ -16,6 +16,8 @@ public final class FrozenRows {
         this.matrix = matrix;
         if (matrix.isBf16()) {
             format = FrozenBlock.Format.BF16;
+        } else if (matrix.storage() instanceof FrozenMatrix.PlainRows) {
+            format = FrozenBlock.Format.F32;
         } else {
             boolean halves =
                     IntStream.range(0, matrix.blocks()).mapToObj(matrix::block).allMatch(this::fitsF16);
@@ -42,8 +44,10 @@ public final class FrozenRows {
     /** The rows from {@code from} up to but excluding {@code to}. */
     public byte[] encode(int from, int to) {
         ByteBuffer bytes = ByteBuffer.allocate((to - from) * bytesPerRow()).order(ByteOrder.LITTLE_ENDIAN);
+        float[] values = new float[matrix.columns()];
         for (int row = from; row < to; row++) {
-            for (float value : matrix.select(row).values()) {
+            matrix.readRow(row, values, 0);
+            for (float value : values) {
                 switch (format) {
                     case BF16 -> bytes.putShort((short) (Float.floatToRawIntBits(value) >>> 16));
                     case F16 -> bytes.putShort((short) FrozenBlock.toF16(value));

@@ -34,6 +34,11 @@ public interface Ops<T> {
     /** The operators of language models, in the same pass. */
     DecoderOps<T> decoder();
 
+    /** The larger steps of transformers, in the same pass. */
+    default TransformerOps<T> transformer() {
+        return () -> this;
+    }
+
     /** The Gaussian error linear unit in its erf form. */
     T gelu(T x);
 

@@ -41,7 +41,7 @@ final class LanguageBenchmark {
         TrainableModel model = family.open(design.manifest(), design.frozen(), 1);
         var plan = new TrainingPlan(design.manifest(), 1, TrainingPlan.MAX_STEPS, BATCH, 100, 1);
         var point = new AtomicReference<>(TrainingPoint.start(model.initial(1)));
-        var decoder = new LlamaDecoder(model, model.initial(1), 1);
+        var decoder = new LlamaDecoder(model, model.initial(1));
         var figures = new TreeMap<String, Object>();
         try (PyTorchPeer peer = TrainingBenchmark.startPeer(scratch, "language_peer.py")) {
             double[] steps = compare(

@@ -52,8 +52,8 @@ record TwinModels(ModelManifest manifest, TrainableModel cpu, TrainableModel pla
 
     /** Compares the logits of a decoder's first two tokens. */
     void assertSameLogits(float[] parameters, int[] tokens) {
-        LlamaDecoder.Sequence expected = new LlamaDecoder(cpu, parameters, 1).newSequence();
-        LlamaDecoder.Sequence actual = new LlamaDecoder(placed, parameters, 1).newSequence();
+        LlamaDecoder.Sequence expected = new LlamaDecoder(cpu, parameters).newSequence();
+        LlamaDecoder.Sequence actual = new LlamaDecoder(placed, parameters).newSequence();
         for (int i = 0; i < 2; i++) {
             assertThat(actual.append(tokens[i])).isEqualTo(expected.append(tokens[i]));
         }

@@ -10,6 +10,7 @@ import computer.autonet.ml.model.bert.ByteLevelBert;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import computer.autonet.ml.model.vision.TinyBackbone;
 import computer.autonet.ml.model.vision.VisionFamily;
+import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
@@ -20,6 +21,7 @@ import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.protocol.learning.Parameters;
@@ -151,7 +153,7 @@ class ModelPiecesTest {
     @Test
     void func03ABaseEmbedsAsItsFolderDoes() throws IOException {
         Path bert = LocalModels.tinyEncoder(folder);
-        float[] expected = SentenceEncoder.pretrained(bert, 1)
+        float[] expected = SentenceEncoder.pretrained(bert, Quantization.NONE, Backend.cpu(1), 1)
                 .embed(List.of(new int[] {1, 3, 4, 2}), () -> {})
                 .get(0);
         try (MarketModel model = open(BaseFunctions.of(bert.toString(), line -> {}))) {

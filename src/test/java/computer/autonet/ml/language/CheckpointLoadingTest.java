@@ -130,7 +130,7 @@ class CheckpointLoadingTest {
             Files.write(weights(), mutated);
             try {
                 SavedModel model = load();
-                assertThat(new LlamaDecoder(model.open(1), model.parameters().toArray(), 1)
+                assertThat(new LlamaDecoder(model.open(1), model.parameters().toArray())
                                 .newSequence()
                                 .append(1))
                         .hasSize(258);

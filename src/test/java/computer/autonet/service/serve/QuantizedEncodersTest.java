@@ -15,6 +15,7 @@ import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.model.bert.BertFamily;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import computer.autonet.ml.model.bert.TinyHeads;
+import computer.autonet.ml.tensor.Backend;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
@@ -100,13 +101,13 @@ class QuantizedEncodersTest {
         while (sequences.size() < 90) {
             sequences.add(random.ints(random.nextInt(1, 17), 0, 14).toArray());
         }
-        SentenceEncoder single = SentenceEncoder.pretrained(model, Quantization.INT8, 1);
+        SentenceEncoder single = SentenceEncoder.pretrained(model, Quantization.INT8, Backend.cpu(1), 1);
         List<float[]> alone = new ArrayList<>();
         sequences.forEach(ids -> alone.addAll(single.embed(List.of(ids), () -> {})));
         for (int threads : new int[] {1, 2, 9}) {
             Collections.reverse(sequences);
             Collections.reverse(alone);
-            assertThat(SentenceEncoder.pretrained(model, Quantization.INT8, threads)
+            assertThat(SentenceEncoder.pretrained(model, Quantization.INT8, Backend.cpu(threads), threads)
                             .embed(sequences, () -> {}))
                     .containsExactlyElementsOf(alone);
         }

@@ -13,6 +13,7 @@ import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.model.bert.SentenceEncoder;
+import computer.autonet.ml.tensor.Backend;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
@@ -112,7 +113,7 @@ class SentenceEmbeddingsTest {
         Path model = TinyCheckpoint.QWEN3_EMBEDDING.write(folder);
         try (var tokenizer = new SentenceTokenizer(
                 new PretrainedModel(model).textFiles(),
-                SentenceEncoder.pretrained(model, 1).maxTokens())) {
+                SentenceEncoder.pretrained(model, Quantization.NONE, Backend.cpu(1), 1).maxTokens())) {
             assertThat(tokenizer.encode("a".repeat(5_000))).hasSize(4_096).endsWith('a', 257);
         }
     }

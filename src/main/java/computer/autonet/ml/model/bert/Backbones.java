@@ -5,9 +5,12 @@ import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.ml.model.llama.DecoderBackbone;
+import computer.autonet.ml.tensor.Batching;
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Quantization;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -55,6 +58,27 @@ public final class Backbones {
 
     public static TextBackbone of(ModelManifest manifest) {
         return read(new ModelSettings(manifest.settings()), BlobRef.totalSize(manifest.frozen()));
+    }
+
+    /** What inference with a manifest's backbone and head needs on a device (KERNEL-15). */
+    public static DeviceFootprint footprint(ModelManifest manifest, Batching batching) {
+        TextBackbone backbone = of(manifest);
+        DeviceFootprint layers = footprint(backbone, Quantization.of(manifest), batching);
+        // A head may have logits for every token.
+        long logits = (long) Float.BYTES * passTokens(backbone, batching) * manifest.schema().target().probabilities();
+        return new DeviceFootprint(
+                layers.weightBytes() + (long) Float.BYTES * manifest.parameterCount(),
+                layers.passBytes() + logits,
+                Math.max(layers.largestTensorBytes(), logits));
+    }
+
+    /** The same without a head. */
+    public static DeviceFootprint footprint(TextBackbone backbone, Quantization quantization, Batching batching) {
+        return backbone.inferenceFootprint(quantization, passTokens(backbone, batching));
+    }
+
+    private static int passTokens(TextBackbone backbone, Batching batching) {
+        return Math.max(batching.encoderTokens(), maxTokens(backbone));
     }
 
     /** Whether it has BERT's own layers, with absolute positions. */

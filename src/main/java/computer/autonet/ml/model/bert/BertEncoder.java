@@ -1,21 +1,28 @@
 package computer.autonet.ml.model.bert;
 
+import static computer.autonet.ml.model.bert.EncoderWeights.KEY;
+import static computer.autonet.ml.model.bert.EncoderWeights.QUERY;
+import static computer.autonet.ml.model.bert.EncoderWeights.VALUE;
+
 import computer.autonet.ml.model.PackedSequences;
+import computer.autonet.ml.tensor.Activation;
+import computer.autonet.ml.tensor.EncoderLayers;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.Lookup;
+import computer.autonet.ml.tensor.Norm;
 import computer.autonet.ml.tensor.Ops;
-import computer.autonet.ml.tensor.cpu.EncoderStack;
+import computer.autonet.ml.tensor.TransformerOps;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** The layers of BERT (Devlin et al., 2019). */
 record BertEncoder(EncoderWeights weights) implements EncoderWeights.Holder {
     @Override
     public <T> T states(Ops<T> ops, Function<String, T> adapters, PackedSequences batch) {
-        float[] type = weights.frozen().get(EncoderShape.TOKEN_TYPE).values();
-        return states(ops, adapters, batch, token -> type, false);
+        return states(ops, adapters, batch, new Lookup(weights.table(EncoderShape.TOKEN_TYPE), new int[batch.tokens().length]), false);
     }
 
     /**
@@ -28,61 +35,67 @@ record BertEncoder(EncoderWeights weights) implements EncoderWeights.Holder {
             Ops<T> ops,
             Function<String, T> adapters,
             PackedSequences batch,
-            IntFunction<float[]> types,
-            boolean firstOnly) {
-        EncoderShape shape = weights.shape();
-        FloatMatrix bias = shape.relativePositions()
-                ? RelativePositions.byOffset(weights.frozen().get(RelativePositions.TENSOR))
-                : null;
-        if (weights.loraRank() == 0 && EncoderStack.runsOn(ops)) {
-            return ops.constant(stack(bias).states(ops, embed(batch, types), batch.lengths(), firstOnly));
+            Lookup types, boolean firstOnly) {
+        TransformerOps<T> steps = ops.transformer();
+        EncoderLayers stack = layers();
+        var positions = new Lookup(weights.table(EncoderShape.POSITIONS), batch.positions());
+        T embeddings = steps.embed(List.of(weights.words(batch.tokens()), types, positions), 1);
+        Optional<T> fused = weights.loraRank() == 0 ? steps.encoder(stack, embeddings, batch.lengths(), firstOnly) : Optional.empty();
+        if (fused.isPresent()) {
+            return fused.get();
         }
-        T x = normalize(ops, "embeddings", ops.constant(embed(batch, types)));
-        for (int i = 0; i < shape.layers(); i++) {
-            String layer = EncoderShape.layer(i);
-            boolean narrows = firstOnly && i == shape.layers() - 1;
-            T wanted = narrows ? Pooling.CLS.apply(ops, x, batch.lengths()) : x;
-            T queries = weights.adapted(ops, adapters, layer + EncoderWeights.QUERY, wanted);
-            T keys = weights.linear(ops, layer + EncoderWeights.KEY, x);
-            T values = weights.adapted(ops, adapters, layer + EncoderWeights.VALUE, x);
-            T mixed = ops.attention(
-                    narrows ? ops.selectRows(queries, firstRows(batch)) : queries,
-                    keys,
-                    values,
-                    shape.heads(),
-                    batch.lengths(),
-                    bias);
-            x = residual(
-                    ops,
-                    layer + "attention.output",
-                    narrows ? Pooling.CLS.apply(ops, mixed, batch.lengths()) : mixed,
-                    wanted);
-            x = residual(ops, layer + "output", ops.gelu(weights.linear(ops, layer + "intermediate.dense", x)), x);
+        T x = steps.normalize(embeddings, stack.embeddingNorm());
+        for (int i = 0; i < stack.layers().size(); i++) {
+            int index = i;
+            boolean narrows = firstOnly && i == stack.layers().size() - 1;
+            x = steps.layer(x, input -> layer(ops, adapters, stack, index, batch, input, narrows));
         }
         return x;
     }
 
-    /** The same layers for the native kernels. */
-    private EncoderStack stack(@Nullable FloatMatrix bias) {
-        EncoderShape shape = weights.shape();
-        List<EncoderStack.Layer> layers = IntStream.range(0, shape.layers())
-                .mapToObj(EncoderShape::layer)
-                .map(layer -> new EncoderStack.Layer(
-                        weights.module(layer + EncoderWeights.QUERY),
-                        weights.module(layer + EncoderWeights.KEY),
-                        weights.module(layer + EncoderWeights.VALUE),
-                        weights.module(layer + "attention.output.dense"),
-                        norm(layer + "attention.output"),
-                        weights.module(layer + "intermediate.dense"),
-                        weights.module(layer + "output.dense"),
-                        norm(layer + "output")))
-                .toList();
-        return new EncoderStack(norm("embeddings"), layers, shape.heads(), shape.epsilon(), bias);
+    private <T> T layer(
+            Ops<T> ops, Function<String, T> adapters, EncoderLayers stack, int index, PackedSequences batch, T x, boolean narrows) {
+        String name = EncoderShape.layer(index);
+        T wanted = narrows ? Pooling.CLS.apply(ops, x, batch.lengths()) : x;
+        List<T> parts = new ArrayList<>();
+        if (narrows) {
+            parts.add(ops.selectRows(weights.project(ops, adapters, name, wanted, null, QUERY).get(0), firstRows(batch)));
+            parts.addAll(weights.project(ops, adapters, name, x, null, KEY, VALUE));
+        } else {
+            parts.addAll(weights.project(ops, adapters, name, x, null, QUERY, KEY, VALUE));
+        }
+        T mixed = ops.attention(parts.get(0), parts.get(1), parts.get(2), stack.heads(), batch.lengths(), stack.attentionBias());
+        TransformerOps<T> steps = ops.transformer();
+        EncoderLayers.Layer layer = stack.layers().get(index);
+        T attended = steps.projectAddedNormalized(
+                narrows ? Pooling.CLS.apply(ops, mixed, batch.lengths()) : mixed, layer.output(), wanted, layer.attentionNorm());
+        T hidden = steps.projectActivated(attended, null, layer.up(), Activation.GELU);
+        return steps.projectAddedNormalized(hidden, layer.down(), attended, layer.outputNorm());
     }
 
-    private EncoderStack.Norm norm(String block) {
-        return new EncoderStack.Norm(
-                weights.values(block + ".LayerNorm.weight"), weights.values(block + ".LayerNorm.bias"));
+    private EncoderLayers layers() {
+        EncoderShape shape = weights.shape();
+        List<EncoderLayers.Layer> layers = IntStream.range(0, shape.layers())
+                .mapToObj(EncoderShape::layer)
+                .map(layer -> new EncoderLayers.Layer(
+                        weights.linear(layer + QUERY),
+                        weights.linear(layer + KEY),
+                        weights.linear(layer + VALUE),
+                        weights.linear(layer + "attention.output.dense"),
+                        norm(layer + "attention.output"),
+                        weights.linear(layer + "intermediate.dense"),
+                        weights.linear(layer + "output.dense"),
+                        norm(layer + "output")))
+                .toList();
+        FloatMatrix bias = shape.relativePositions()
+                ? RelativePositions.byOffset(weights.frozen().get(RelativePositions.TENSOR))
+                : null;
+        return new EncoderLayers(norm("embeddings"), layers, shape.heads(), bias);
+    }
+
+    private Norm norm(String block) {
+        return new Norm(
+                weights.values(block + ".LayerNorm.weight"), weights.values(block + ".LayerNorm.bias"), weights.shape().epsilon());
     }
 
     /** The number of its sequence for each first token, and -1, which selects zeros, for the others. */
@@ -94,30 +107,5 @@ record BertEncoder(EncoderWeights weights) implements EncoderWeights.Holder {
         return rows;
     }
 
-    private FloatMatrix embed(PackedSequences batch, IntFunction<float[]> types) {
-        float[] positions = weights.frozen().get(EncoderShape.POSITIONS).values();
-        FloatMatrix rows = weights.words(batch.tokens());
-        float[] sums = rows.values();
-        int next = 0;
-        for (int token = 0; token < batch.tokens().length; token++) {
-            float[] type = types.apply(token);
-            int position = batch.positions()[token];
-            for (int j = 0; j < type.length; j++, next++) {
-                sums[next] = sums[next] + type[j] + positions[position * type.length + j];
-            }
-        }
-        return rows;
-    }
-
-    private <T> T residual(Ops<T> ops, String block, T branch, T input) {
-        return normalize(ops, block, ops.add(weights.linear(ops, block + ".dense", branch), input, 1));
-    }
-
-    private <T> T normalize(Ops<T> ops, String block, T x) {
-        return ops.layerNorm(
-                x,
-                weights.tensor(ops, block + ".LayerNorm.weight"),
-                weights.tensor(ops, block + ".LayerNorm.bias"),
-                weights.shape().epsilon());
-    }
+    
 }

@@ -6,6 +6,8 @@ import computer.autonet.ml.model.FeatureStore;
 import computer.autonet.ml.model.FrozenEncoder;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.ParameterLayout;
+import computer.autonet.ml.tensor.Backend;
+import computer.autonet.ml.tensor.Batching;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.weights.NamedTensor;
@@ -16,6 +18,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** A {@link TextHead} on a {@link PooledEncoder}. Without LoRA the embeddings never change, so they are cached. */
 final class BertNetwork implements NeuralNetwork, FrozenEncoder {
@@ -55,14 +59,25 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
 
     @Override
     public List<int[]> microBatches(EncodedExamples examples, int[] indices) {
-        return NeuralNetwork.split(
-                indices, index -> Math.max(MIN_TOKENS, examples.tokens(index).length), MICRO_BATCH_TOKENS);
+        return split(examples, indices, MICRO_BATCH_TOKENS);
+    }
+
+    @Override
+    public List<int[]> inferenceBatches(EncodedExamples examples, int[] indices, Batching batching) {
+        return split(examples, indices, batching.encoderTokens());
+    }
+
+    private static List<int[]> split(EncodedExamples examples, int[] indices, int tokens) {
+        return NeuralNetwork.split(indices, index -> Math.max(MIN_TOKENS, examples.tokens(index).length), tokens);
+    }
+
+    private static List<int[]> sequences(EncodedExamples examples, int[] indices) {
+        return Arrays.stream(indices).mapToObj(examples::tokens).toList();
     }
 
     @Override
     public <T> T forward(Ops<T> ops, Function<String, T> parameters, EncodedExamples examples, int[] indices) {
-        List<int[]> sequences =
-                Arrays.stream(indices).mapToObj(examples::tokens).toList();
+        List<int[]> sequences = sequences(examples, indices);
         T pooled = encoder.loraRank() > 0
                 ? encoder.encode(ops, parameters, sequences)
                 : ops.constant(cached(ops, examples, indices, sequences));
@@ -95,21 +110,18 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
     }
 
     @Override
-    public List<float[]> features(Ops<?> ops, EncodedExamples examples, int[] indices) {
-        int width = encoder.backbone().width();
-        List<float[]> rows = new ArrayList<>();
-        for (int[] part : microBatches(examples, indices)) {
-            float[] values =
-                    pass(ops, Arrays.stream(part).mapToObj(examples::tokens).toList());
-            for (int start = 0; start < values.length; start += width) {
-                rows.add(Arrays.copyOfRange(values, start, start + width));
-            }
-        }
-        return rows;
+    public List<float[]> features(Backend backend, EncodedExamples examples) {
+        List<int[]> sequences = sequences(examples, IntStream.range(0, examples.count()).toArray());
+        return encoder.embed(backend, SentenceEncoder.noAdapters(), sequences, true, () -> {}, UnaryOperator.identity());
     }
 
-    private <T> float[] pass(Ops<T> ops, List<int[]> sequences) {
-        return ops.values(encoder.encode(ops, SentenceEncoder.noAdapters(), sequences));
+    /** The embeddings of some examples of a batch, in that batch's pass. */
+    private <T> List<float[]> pass(Ops<T> ops, List<int[]> sequences) {
+        int width = encoder.backbone().width();
+        float[] values = ops.values(encoder.encode(ops, SentenceEncoder.noAdapters(), sequences));
+        return IntStream.range(0, sequences.size())
+                .mapToObj(i -> Arrays.copyOfRange(values, i * width, (i + 1) * width))
+                .toList();
     }
 
     private FloatMatrix cached(Ops<?> ops, EncodedExamples examples, int[] indices, List<int[]> sequences) {
@@ -129,7 +141,7 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
             List<float[]> computed = supplied.orCompute(
                     examples,
                     missing.stream().mapToInt(i -> indices[i]).toArray(),
-                    rest -> features(ops, examples, rest));
+                    rest -> pass(ops, sequences(examples, rest)));
             for (int i = 0; i < missing.size(); i++) {
                 System.arraycopy(computed.get(i), 0, rows.values(), missing.get(i) * width, width);
                 embeddings.put(IntBuffer.wrap(sequences.get(missing.get(i))), computed.get(i));

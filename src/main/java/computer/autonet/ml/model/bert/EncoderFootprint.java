@@ -4,13 +4,16 @@ import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.model.Objective;
 import computer.autonet.ml.model.TableInputs;
 import computer.autonet.ml.tensor.DecoderOps;
+import computer.autonet.ml.tensor.quantized.RoundedMatrix;
+import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Quantization;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
-/** Estimates the device memory of an encoder with LoRA and its head (KERNEL-15). No layer is recomputed. */
+/** Estimates an encoder's device memory (KERNEL-15). */
 final class EncoderFootprint {
     /** The parameters, their gradients, and the buffer through which those are read. */
     private static final int PARAMETER_COPIES = 3;
@@ -23,6 +26,21 @@ final class EncoderFootprint {
 
     private EncoderFootprint() {}
 
+    /** A pass without gradients holds one layer's tensors, and their rounded forms. */
+    static DeviceFootprint ofInference(EncoderShape shape, Quantization quantization, long tokens) {
+        var weights = shape.tensors().entrySet().stream()
+                .mapToLong(tensor -> quantization != Quantization.NONE && EncoderWeights.isRounded(tensor)
+                        ? RoundedMatrix.byteSize(tensor.getValue()[0], tensor.getValue()[1])
+                        : Safetensors.floatBytes(tensor.getValue()))
+                .summaryStatistics();
+        long widest = Math.max(shape.vocabulary() * (long) shape.width(), tokens * Math.max(shape.width(), shape.intermediate()));
+        return new DeviceFootprint(
+                weights.getSum(),
+                Float.BYTES * tokens * shape.activationsPerToken() * 3 / 2,
+                Math.max(weights.getMax(), Float.BYTES * widest));
+    }
+
+    /** For training with LoRA, with the head. No layer is recomputed. */
     static DeviceFootprint of(ModelManifest manifest, int length, int loraRank) {
         var settings = new ModelSettings(manifest.settings());
         EncoderShape shape = EncoderShape.read(settings);

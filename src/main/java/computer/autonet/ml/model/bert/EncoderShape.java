@@ -5,7 +5,9 @@ import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.LocalAttention;
 import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.model.TextBackbone;
+import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingException.Reason;
 import java.util.Arrays;
@@ -170,6 +172,11 @@ public record EncoderShape(
                             + (Runtime.getRuntime().maxMemory() >> 20),
                     "set AUTONET_HEAP=" + ((bytes >> 30) + 2) + "g, or use a smaller model");
         }
+    }
+
+    @Override
+    public DeviceFootprint inferenceFootprint(Quantization quantization, int tokens) {
+        return EncoderFootprint.ofInference(this, quantization, tokens);
     }
 
     @Override

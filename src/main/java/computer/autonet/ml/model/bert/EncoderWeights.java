@@ -1,27 +1,28 @@
 package computer.autonet.ml.model.bert;
 
-import computer.autonet.base.Tables;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.ParameterLayout;
 import computer.autonet.ml.model.TextBackbone;
-import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.Linear;
+import computer.autonet.ml.tensor.Lookup;
+import computer.autonet.ml.tensor.Norm;
 import computer.autonet.ml.tensor.Ops;
-import computer.autonet.ml.tensor.cpu.EncoderLinear;
-import computer.autonet.ml.tensor.cpu.RoundedLinear;
-import computer.autonet.ml.weights.StoredTensor;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The word embeddings and linear modules of an encoder, optionally with LoRA (Hu et al., 2022) on its query and value projections.
  *
  * @param loraRank 0 for none
- * @param rounded the linear modules by name, once they have left {@code frozen} through {@link #round}
+ * @param matrices those in use by name, because a back end knows a matrix by its identity
  */
-record EncoderWeights(EncoderShape shape, FrozenWeights frozen, int loraRank, Map<String, RoundedLinear> rounded) {
+record EncoderWeights(EncoderShape shape, FrozenWeights frozen, int loraRank, Map<String, FrozenMatrix> matrices) {
     static final String QUERY = "attention.self.query";
     static final String KEY = "attention.self.key";
     static final String VALUE = "attention.self.value";
@@ -45,27 +46,36 @@ record EncoderWeights(EncoderShape shape, FrozenWeights frozen, int loraRank, Ma
 
     /** Rounds the matrices of all layers to 8 bits. Embeddings, norms, biases and adapters stay as they are. */
     void round() {
-        List<String> modules = shape.tensors().entrySet().stream()
-                .filter(tensor -> tensor.getKey().startsWith(EncoderShape.LAYERS) && tensor.getValue().length == 2)
-                .map(tensor -> tensor.getKey().substring(0, tensor.getKey().lastIndexOf('.')))
-                .toList();
-        modules.parallelStream().forEach(module -> {
-            FloatMatrix weight = frozen.remove(module + ".weight");
-            float[] bias = shape.modernBert().isPresent() ? new float[weight.rows()] : values(module + ".bias");
-            rounded.put(module, new RoundedLinear(weight, bias));
-        });
+        shape.tensors().entrySet().stream()
+                .filter(EncoderWeights::isRounded)
+                .map(Map.Entry::getKey)
+                .toList()
+                .parallelStream()
+                .forEach(name -> matrices.put(name, FrozenMatrix.rounded(frozen.remove(name))));
     }
 
-    /** A linear module with a bias. Its exact weights stay in their blob if they can be used there. */
-    EncoderLinear module(String name) {
-        if (!rounded.isEmpty()) {
-            return Tables.at(rounded, name);
-        }
-        float[] bias = values(name + ".bias");
-        return frozen.findStored(name + ".weight")
-                .filter(weight -> weight.encoding() == StoredTensor.Encoding.F32)
-                .flatMap(weight -> EncoderLinear.inPlace(weight.bytes(), bias))
-                .orElseGet(() -> EncoderLinear.exact(frozen.get(name + ".weight"), bias));
+    /** Whether {@link #round} applies to a tensor of this name and shape. */
+    static boolean isRounded(Map.Entry<String, int[]> tensor) {
+        return tensor.getKey().startsWith(EncoderShape.LAYERS) && tensor.getValue().length == 2;
+    }
+
+    Linear linear(String name) {
+        return new Linear(
+                matrices.computeIfAbsent(name + ".weight", frozen::view),
+                shape.modernBert().isPresent() ? null : values(name + ".bias"));
+    }
+
+    /** These small tables of embeddings as one, in order. */
+    FrozenMatrix table(String... names) {
+        return matrices.computeIfAbsent(String.join(" ", names), key -> {
+            int rows = frozen.get(names[0]).rows();
+            int width = shape.width();
+            float[][] parts = Stream.of(names).map(this::values).toArray(float[][]::new);
+            return FrozenMatrix.view(
+                    names.length * rows,
+                    width,
+                    (row, target, offset) -> System.arraycopy(parts[row / rows], row % rows * width, target, offset, width));
+        });
     }
 
     float[] values(String name) {
@@ -82,36 +92,35 @@ record EncoderWeights(EncoderShape shape, FrozenWeights frozen, int loraRank, Ma
         }
     }
 
-    FloatMatrix words(int[] ids) {
-        int width = shape.width();
-        FloatMatrix rows = FloatMatrix.zeros(ids.length, width);
-        StoredTensor[] parts = new StoredTensor[(shape.vocabulary() - 1) / shape.wordsPerPart() + 1];
-        Arrays.setAll(parts, part -> frozen.stored(EncoderShape.WORDS + "." + part));
-        for (int i = 0; i < ids.length; i++) {
-            parts[ids[i] / shape.wordsPerPart()].decode(
-                    ids[i] % shape.wordsPerPart() * width, width, rows.values(), i * width);
-        }
-        return rows;
+    Lookup words(int[] ids) {
+        FrozenMatrix words = matrices.computeIfAbsent(EncoderShape.WORDS, name -> {
+            int rows = shape.wordsPerPart();
+            var parts = new FrozenMatrix[(shape.vocabulary() - 1) / rows + 1];
+            Arrays.setAll(parts, part -> frozen.view(name + "." + part));
+            return FrozenMatrix.view(
+                    shape.vocabulary(), shape.width(), (row, target, offset) -> parts[row / rows].readRow(row % rows, target, offset));
+        });
+        return new Lookup(words, ids);
     }
 
-    <T> T adapted(Ops<T> ops, Function<String, T> adapters, String name, T x) {
-        T base = linear(ops, name, x);
+    /** These projections of a layer's input, which is normalized first if there is a norm. */
+    <T> List<T> project(Ops<T> ops, Function<String, T> adapters, String layer, T x, @Nullable Norm norm, String... modules) {
         if (loraRank == 0) {
+            return ops.transformer().projectAll(x, norm, Stream.of(modules).map(module -> linear(layer + module)).toList());
+        }
+        T input = norm == null ? x : ops.transformer().normalize(x, norm);
+        return Stream.of(modules).map(module -> adapted(ops, adapters, layer, module, input)).toList();
+    }
+
+    /** The order of the operators decides the order in which the gradient of {@code x} is summed, and so its bits. */
+    private <T> T adapted(Ops<T> ops, Function<String, T> adapters, String layer, String module, T x) {
+        String name = layer + module;
+        Linear linear = linear(name);
+        T base = ops.decoder().project(x, linear.weight(), linear.bias());
+        if (module.equals(KEY)) {
             return base;
         }
         T reduced = ops.linear(x, adapters.apply(name + ".lora_A.weight"), null);
         return ops.add(base, ops.linear(reduced, adapters.apply(name + ".lora_B.weight"), null), LORA_SCALE);
-    }
-
-    <T> T linear(Ops<T> ops, String name, T x) {
-        if (!rounded.isEmpty()) {
-            return Tables.at(rounded, name).apply(ops, x);
-        }
-        return ops.linear(
-                x, tensor(ops, name + ".weight"), shape.modernBert().isPresent() ? null : tensor(ops, name + ".bias"));
-    }
-
-    <T> T tensor(Ops<T> ops, String name) {
-        return ops.frozen(frozen.get(name));
     }
 }

@@ -6,12 +6,18 @@ import static computer.autonet.ml.model.bert.EncoderWeights.VALUE;
 
 import computer.autonet.ml.model.LocalAttention;
 import computer.autonet.ml.model.PackedSequences;
+import computer.autonet.ml.tensor.Activation;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.Norm;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.RotaryAngles;
+import computer.autonet.ml.tensor.TransformerOps;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** The layers of ModernBERT (Warner et al., 2024): normalization first, rotary positions, local attention, gated GELU and no biases. */
 final class ModernBertEncoder implements EncoderWeights.Holder {
@@ -29,7 +35,8 @@ final class ModernBertEncoder implements EncoderWeights.Holder {
     private final EncoderWeights weights;
     private final EncoderShape shape;
     private final LocalAttention local;
-    private final FloatMatrix zeroBias;
+    private final float[] zeroBias;
+    private @Nullable Function<int[], IntFunction<RotaryAngles>> rotation;
 
     /** The attention bias of a local layer. Its outermost offsets stand for all tokens outside the window. */
     private final FloatMatrix windowMask;
@@ -38,7 +45,7 @@ final class ModernBertEncoder implements EncoderWeights.Holder {
         this.weights = weights;
         this.shape = weights.shape();
         this.local = local;
-        this.zeroBias = FloatMatrix.zeros(1, shape.width());
+        this.zeroBias = new float[shape.width()];
         int offsets = 2 * local.window() + 1;
         this.windowMask = FloatMatrix.filled(shape.heads(), offsets, Float.NEGATIVE_INFINITY);
         for (int head = 0; head < shape.heads(); head++) {
@@ -72,29 +79,38 @@ final class ModernBertEncoder implements EncoderWeights.Holder {
 
     @Override
     public <T> T states(Ops<T> ops, Function<String, T> adapters, PackedSequences batch) {
-        var angles = local.angles(
-                batch.positions(), weights.frozen().get(FREQUENCIES).values());
-        T x = normalize(ops, EMBEDDING_NORM, ops.constant(weights.words(batch.tokens())));
+        TransformerOps<T> steps = ops.transformer();
+        IntFunction<RotaryAngles> angles = rotation().apply(batch.positions());
+        T x = steps.normalize(steps.embed(List.of(weights.words(batch.tokens())), 1), norm(EMBEDDING_NORM));
         for (int i = 0; i < shape.layers(); i++) {
-            String layer = EncoderShape.layer(i);
-            T input = i == 0 ? x : normalize(ops, layer + ATTENTION_NORM, x);
-            T queries = ops.decoder().rotate(weights.adapted(ops, adapters, layer + QUERY, input), angles.apply(i));
-            T keys = ops.decoder().rotate(weights.linear(ops, layer + KEY, input), angles.apply(i));
-            T values = weights.adapted(ops, adapters, layer + VALUE, input);
-            T mixed = ops.attention(
-                    queries, keys, values, shape.heads(), batch.lengths(), local.includes(i) ? windowMask : null);
-            x = ops.add(x, weights.linear(ops, layer + OUTPUT, mixed), 1);
-            x = ops.add(x, feedForward(ops, layer, normalize(ops, layer + FEED_FORWARD_NORM, x)), 1);
+            int index = i;
+            x = steps.layer(x, input -> layer(ops, adapters, index, angles.apply(index), batch.lengths(), input));
         }
-        return normalize(ops, FINAL_NORM, x);
+        return steps.normalize(x, norm(FINAL_NORM));
     }
 
-    private <T> T feedForward(Ops<T> ops, String layer, T x) {
-        T gate = ops.gelu(weights.linear(ops, layer + GATE, x));
-        return weights.linear(ops, layer + DOWN, ops.decoder().multiply(gate, weights.linear(ops, layer + UP, x)));
+    private synchronized Function<int[], IntFunction<RotaryAngles>> rotation() {
+        if (rotation == null) {
+            rotation = local.rotation(weights.values(FREQUENCIES));
+        }
+        return rotation;
     }
 
-    private <T> T normalize(Ops<T> ops, String gain, T x) {
-        return ops.layerNorm(x, weights.tensor(ops, gain), ops.frozen(zeroBias), shape.epsilon());
+    private <T> T layer(Ops<T> ops, Function<String, T> adapters, int index, RotaryAngles angles, int[] lengths, T x) {
+        TransformerOps<T> steps = ops.transformer();
+        String layer = EncoderShape.layer(index);
+        List<T> parts = weights.project(ops, adapters, layer, x, index == 0 ? null : norm(layer + ATTENTION_NORM), QUERY, KEY, VALUE);
+        var heads = new TransformerOps.Heads(shape.width() / shape.heads(), shape.heads(), shape.heads(), null, null);
+        List<T> rotated = steps.positionHeads(parts.get(0), parts.get(1), heads, angles);
+        T mixed = ops.attention(
+                rotated.get(0), rotated.get(1), parts.get(2), shape.heads(), lengths, local.includes(index) ? windowMask : null);
+        T attended = steps.projectAdded(mixed, weights.linear(layer + OUTPUT), x);
+        T hidden = steps.projectGated(
+                attended, norm(layer + FEED_FORWARD_NORM), weights.linear(layer + GATE), weights.linear(layer + UP), Activation.GELU);
+        return steps.projectAdded(hidden, weights.linear(layer + DOWN), attended);
+    }
+
+    private Norm norm(String gain) {
+        return new Norm(weights.values(gain), zeroBias, shape.epsilon());
     }
 }

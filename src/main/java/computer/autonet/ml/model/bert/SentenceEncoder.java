@@ -3,8 +3,8 @@ package computer.autonet.ml.model.bert;
 import computer.autonet.ml.model.CpuModel;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.TextBackbone;
+import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainableModel;
@@ -22,21 +22,22 @@ public final class SentenceEncoder {
 
     private final PooledEncoder encoder;
     private final Function<String, FloatMatrix> adapters;
+    private final Backend backend;
     private final int threads;
 
-    private SentenceEncoder(PooledEncoder encoder, Function<String, FloatMatrix> adapters, int threads) {
+    private SentenceEncoder(PooledEncoder encoder, Function<String, FloatMatrix> adapters, Backend backend, int threads) {
+        this.backend = backend;
         this.encoder = encoder;
         this.adapters = adapters;
         this.threads = threads;
     }
 
-    /** Reads a Hugging Face folder, with the pooling that it declares. */
-    public static SentenceEncoder pretrained(Path folder, int threads) {
-        return pretrained(folder, Quantization.NONE, threads);
-    }
-
-    /** Throws OPTIONS_INVALID if the encoder does not have the quantization. */
-    public static SentenceEncoder pretrained(Path folder, Quantization quantization, int threads) {
+    /**
+     * Reads a Hugging Face folder, with the pooling that it declares. Throws OPTIONS_INVALID if the encoder does not have the quantization.
+     *
+     * @param threads for tokenizing
+     */
+    public static SentenceEncoder pretrained(Path folder, Quantization quantization, Backend backend, int threads) {
         Pooling pooling = declaredPooling(folder);
         TextBackbone.Checkpoint source = Backbones.open(folder);
         TextBackbone backbone = source.backbone();
@@ -45,11 +46,11 @@ public final class SentenceEncoder {
         var encoder = new PooledEncoder(backbone, frozen, 0, pooling);
         frozen.load();
         QuantizedEncoders.round(encoder.layers(), quantization);
-        return of(encoder, threads);
+        return of(encoder, backend, threads);
     }
 
-    static SentenceEncoder of(PooledEncoder frozen, int threads) {
-        return new SentenceEncoder(frozen, noAdapters(), threads);
+    static SentenceEncoder of(PooledEncoder frozen, Backend backend, int threads) {
+        return new SentenceEncoder(frozen, noAdapters(), backend, threads);
     }
 
     static <T> Function<String, T> noAdapters() {
@@ -70,11 +71,11 @@ public final class SentenceEncoder {
         return modules.pooling();
     }
 
-    /** The encoder of a trained text model, including its LoRA adapter; empty for other models. The two share their weights. */
+    /** The encoder of a trained text model, including its LoRA adapter; empty for other models. The two share their weights and back end. */
     public static Optional<SentenceEncoder> of(TrainableModel model, float[] parameters, int threads) {
         return model instanceof CpuModel cpu && cpu.network() instanceof BertNetwork bert
                 ? Optional.of(
-                        new SentenceEncoder(bert.encoder(), bert.layout().bind(slot -> slot.read(parameters)), threads))
+                        new SentenceEncoder(bert.encoder(), bert.layout().bind(slot -> slot.read(parameters)), cpu.backend(), threads))
                 : Optional.empty();
     }
 
@@ -108,24 +109,7 @@ public final class SentenceEncoder {
 
     /** Unless {@code normalized}, the vectors keep the lengths that the pooling gives. */
     public List<float[]> embed(List<int[]> sequences, boolean normalized, Runnable beforeBatch) {
-        float[][] embeddings = new float[sequences.size()][];
-        new SequencePasses(threads)
-                .run(sequences.stream().mapToInt(ids -> ids.length).toArray(), (ops, part) -> {
-                    beforeBatch.run();
-                    float[] rows = pooled(
-                            ops, Arrays.stream(part).mapToObj(sequences::get).toList(), normalized);
-                    for (int i = 0; i < part.length; i++) {
-                        float[] vector = Arrays.copyOfRange(rows, i * width(), (i + 1) * width());
-                        embeddings[part[i]] = normalized ? normalize(vector) : vector;
-                    }
-                });
-        return List.of(embeddings);
-    }
-
-    private <T> float[] pooled(Ops<T> ops, List<int[]> sequences, boolean normalized) {
-        Function<String, T> constants = adapters.andThen(ops::constant);
-        return ops.values(
-                normalized ? encoder.encode(ops, constants, sequences) : encoder.pool(ops, constants, sequences));
+        return encoder.embed(backend, adapters, sequences, normalized, beforeBatch, vector -> normalized ? normalize(vector) : vector);
     }
 
     /** Scales a vector to length 1, in place. */

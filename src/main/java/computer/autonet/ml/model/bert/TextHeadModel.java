@@ -7,6 +7,8 @@ import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.model.Objective;
 import computer.autonet.ml.model.PackedSequences;
 import computer.autonet.ml.model.TextBackbone;
+import computer.autonet.ml.tensor.Backend;
+import computer.autonet.ml.tensor.Lookup;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.market.TokenRows;
@@ -14,15 +16,12 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainableModel;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** A text encoder with its pretrained head (FUNC-07). A result does not depend on the rest of its batch. One thread calls it at a time. */
@@ -35,13 +34,14 @@ public final class TextHeadModel {
     private final TextBackbone.Layers encoder;
     private final HeadLayers head;
     private final Objective objective;
+    private final Backend backend;
     private final int threads;
 
     /** Empty if each token has its own logits. */
     private final Optional<Pooling> pooling;
 
     /** Opens an untrusted manifest; throws RECIPE_INVALID if it is inconsistent. */
-    public TextHeadModel(ModelManifest manifest, Map<String, byte[]> blobs, int threads) {
+    public TextHeadModel(ModelManifest manifest, Map<String, byte[]> blobs, Backend backend, int threads) {
         KnownAnswer.requireOnce(new BertFamily());
         var settings = new ModelSettings(Quantization.NONE
                 .apply(manifest)
@@ -67,12 +67,13 @@ public final class TextHeadModel {
         }
         frozen.load();
         QuantizedEncoders.round(encoder, Quantization.of(manifest));
+        this.backend = backend;
         this.threads = threads;
     }
 
     /** The embeddings of the encoder under the head. The two share their weights. */
     public SentenceEncoder embeddings() {
-        return SentenceEncoder.of(new PooledEncoder(shape, encoder, 0, Pooling.MEAN), threads);
+        return SentenceEncoder.of(new PooledEncoder(shape, encoder, 0, Pooling.MEAN), backend, threads);
     }
 
     /**
@@ -101,11 +102,11 @@ public final class TextHeadModel {
     private <R> List<R> compute(List<TokenRows.Input> inputs, Runnable beforeBatch, Function<List<float[]>, R> result) {
         int[] lengths = inputs.stream().mapToInt(input -> input.ids().length).toArray();
         var results = new AtomicReferenceArray<R>(inputs.size());
-        new SequencePasses(threads).run(lengths, (ops, part) -> {
+        new SequencePasses(backend).run(lengths, (own, part) -> {
             beforeBatch.run();
-            List<float[]> rows = DeclaredHead.predictions(
-                    objective,
-                    logits(ops, Arrays.stream(part).mapToObj(inputs::get).toList()));
+            List<TokenRows.Input> texts = Arrays.stream(part).mapToObj(inputs::get).toList();
+            PackedSequences batch = PackedSequences.of(texts.stream().map(TokenRows.Input::ids).toList());
+            List<float[]> rows = DeclaredHead.predictions(objective, own.infer(ops -> logits(ops, texts, batch)));
             int start = 0;
             for (int input : part) {
                 int end = start + (pooling.isPresent() ? 1 : lengths[input]);
@@ -116,26 +117,20 @@ public final class TextHeadModel {
         return IntStream.range(0, inputs.size()).mapToObj(results::get).toList();
     }
 
-    private <T> float[] logits(Ops<T> ops, List<TokenRows.Input> inputs) {
-        PackedSequences batch =
-                PackedSequences.of(inputs.stream().map(TokenRows.Input::ids).toList());
+    private <T> float[] logits(Ops<T> ops, List<TokenRows.Input> inputs, PackedSequences batch) {
         boolean firstOnly = encoder instanceof BertEncoder && pooling.equals(Optional.of(Pooling.CLS));
         T states = encoder instanceof BertEncoder bert
-                ? bert.states(ops, SentenceEncoder.noAdapters(), batch, types(inputs), firstOnly)
+                ? bert.states(ops, SentenceEncoder.noAdapters(), batch, types(bert, inputs), firstOnly)
                 : encoder.states(ops, SentenceEncoder.noAdapters(), batch);
         T pooled = firstOnly || pooling.isEmpty() ? states : pooling.get().apply(ops, states, batch.lengths());
         return ops.values(head.apply(ops, frozen, shape, pooled));
     }
 
-    private IntFunction<float[]> types(List<TokenRows.Input> inputs) {
-        List<float[]> types = new ArrayList<>();
-        for (TokenRows.Input input : inputs) {
-            types.addAll(Collections.nCopies(
-                    input.firstSegment(), frozen.get(EncoderShape.TOKEN_TYPE).values()));
-            types.addAll(Collections.nCopies(
-                    input.ids().length - input.firstSegment(),
-                    frozen.get(SECOND_TYPE).values()));
-        }
-        return types::get;
+    private static Lookup types(BertEncoder bert, List<TokenRows.Input> inputs) {
+        return new Lookup(
+                bert.weights().table(EncoderShape.TOKEN_TYPE, SECOND_TYPE),
+                inputs.stream()
+                        .flatMapToInt(input -> IntStream.range(0, input.ids().length).map(token -> token < input.firstSegment() ? 0 : 1))
+                        .toArray());
     }
 }

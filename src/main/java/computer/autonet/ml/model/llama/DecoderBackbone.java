@@ -9,6 +9,8 @@ import computer.autonet.ml.model.PackedSequences;
 import computer.autonet.ml.model.ParameterLayout;
 import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.port.training.DeviceFootprint;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainingException;
 import java.nio.file.Path;
 import java.util.List;
@@ -95,6 +97,11 @@ public final class DecoderBackbone implements TextBackbone {
     @Override
     public void requireRoom(int maxTokens, int loraRank) {
         new DecoderMemory(shape, adapter(loraRank), storedBytes).requireTraining(Math.max(MIN_ROWS, maxTokens));
+    }
+
+    @Override
+    public DeviceFootprint inferenceFootprint(Quantization quantization, int tokens) {
+        return DecoderFootprint.ofStates(shape, storedBytes, tokens);
     }
 
     private LoraAdapter adapter(int rank) {

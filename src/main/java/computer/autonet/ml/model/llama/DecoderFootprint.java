@@ -1,6 +1,9 @@
 package computer.autonet.ml.model.llama;
 
+import computer.autonet.ml.tensor.Batching;
 import computer.autonet.ml.tensor.DecoderOps;
+import computer.autonet.ml.tensor.KeyValueCache;
+import computer.autonet.ml.tensor.PageStore;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.ExampleSchema;
@@ -47,6 +50,35 @@ final class DecoderFootprint {
         long stored = BlobRef.totalSize(manifest.frozen());
         return Optional.of(new DeviceFootprint(
                 stored, Float.BYTES * pass, Math.max(Float.BYTES * largest, largestWeightBytes(shape, stored))));
+    }
+
+    static PageStore.Shape pages(DecoderShape shape) {
+        return new PageStore.Shape(shape.layers(), shape.keyValueHeads(), shape.headSize());
+    }
+
+    /** For the largest step of generation, and the fewest pages that are worth having. */
+    static DeviceFootprint ofGeneration(DecoderShape shape, long weightBytes, int parameters, Batching batching) {
+        long rows = (long) batching.promptTokens() + batching.sequences();
+        DeviceFootprint layers = ofStates(shape, weightBytes, rows);
+        long logits = Float.BYTES * rows * shape.vocabulary();
+        long pages = KeyValueCache.pagesFor(DecoderMemory.MIN_CACHED_TOKENS) * pages(shape).pageBytes();
+        return new DeviceFootprint(
+                weightBytes + (long) Float.BYTES * parameters,
+                layers.passBytes() + logits + pages,
+                Math.max(layers.largestTensorBytes(), logits));
+    }
+
+    /** For the layers in a pass without gradients, which holds one layer's tensors and their rounded forms. Any module may have an adapter. */
+    static DeviceFootprint ofStates(DecoderShape shape, long weightBytes, long rows) {
+        var outputs = shape.tensors().projections().stream().mapToLong(Projection::outputs).summaryStatistics();
+        long perToken = 4 * outputs.getSum() + OUTER_TENSORS * (long) shape.width() + 3L * shape.intermediate();
+        // No format has more bits for a value than twice the average.
+        var sizes = shape.tensors().shapes().values().stream().mapToLong(DecoderBlobs::size).summaryStatistics();
+        long largestWeight = (long) (sizes.getMax() * Math.min(Float.BYTES, 2.0 * weightBytes / sizes.getSum()));
+        return new DeviceFootprint(
+                weightBytes,
+                Float.BYTES * rows * perToken,
+                Math.max(Math.min(largestWeight, weightBytes), Float.BYTES * rows * outputs.getMax()));
     }
 
     private static long layerValuesPerToken(DecoderShape shape, LoraAdapter lora) {

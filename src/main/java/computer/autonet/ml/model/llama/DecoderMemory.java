@@ -29,7 +29,7 @@ public final class DecoderMemory {
     private static final int WORKING_LAYERS = 3;
 
     /** Generation is refused unless the KV caches, which get half of the free memory, have room for this many tokens. */
-    private static final int MIN_CACHED_TOKENS = 512;
+    static final int MIN_CACHED_TOKENS = 512;
 
     private static final String SMALLER = "a smaller model";
 

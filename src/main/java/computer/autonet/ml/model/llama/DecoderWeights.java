@@ -1,7 +1,10 @@
 package computer.autonet.ml.model.llama;
 
 import computer.autonet.ml.model.ModelSettings;
+import computer.autonet.ml.tensor.FrozenBlocks;
 import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.RotaryAngles;
+import computer.autonet.ml.tensor.RotaryTable;
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.ml.weights.StoredTensor;
@@ -18,6 +21,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A decoder's frozen tensors in memory. */
@@ -31,6 +36,7 @@ final class DecoderWeights {
     private final Map<String, FrozenMatrix> matrices;
     private final Map<String, float[]> vectors;
     private final List<ByteBuffer> sections;
+    private @Nullable Function<int[], IntFunction<RotaryAngles>> rotation;
 
     DecoderWeights(Map<String, FrozenMatrix> matrices, Map<String, float[]> vectors, List<ByteBuffer> sections) {
         this.matrices = matrices;
@@ -84,6 +90,35 @@ final class DecoderWeights {
 
     float @Nullable [] optionalVector(String name) {
         return vectors.get(name);
+    }
+
+    /** From a batch's positions to the angles of each layer, for a decoder with rotary positions. */
+    synchronized Function<int[], IntFunction<RotaryAngles>> rotation(DecoderShape shape) {
+        if (rotation == null) {
+            float[] frequencies = vector(DecoderTensors.FREQUENCIES);
+            rotation = shape.architecture() == Architecture.GEMMA3
+                    ? shape.local().rotation(frequencies)
+                    : inAllLayers(new RotaryTable(frequencies));
+        }
+        return rotation;
+    }
+
+    private static Function<int[], IntFunction<RotaryAngles>> inAllLayers(RotaryTable table) {
+        return positions -> {
+            RotaryAngles angles = table.angles(positions);
+            return layer -> angles;
+        };
+    }
+
+    /** The memory that the tensors take. */
+    long bytes() {
+        long floats = vectors.values().stream().mapToLong(vector -> vector.length).sum();
+        return Float.BYTES * floats
+                + matrices.values().stream()
+                        .mapToLong(matrix -> matrix.format() == FrozenMatrix.Format.FLOAT
+                                ? new FrozenBlocks(matrix).bytes()
+                                : matrix.packed().remaining())
+                        .sum();
     }
 
     /** Reads blobs in the order of their names, only as far as needed, and drops each with its last part. */

@@ -4,14 +4,21 @@ import static computer.autonet.ml.model.llama.DecoderTensors.BIAS;
 import static computer.autonet.ml.model.llama.DecoderTensors.WEIGHT;
 
 import computer.autonet.ml.model.PackedSequences;
+import computer.autonet.ml.tensor.Activation;
 import computer.autonet.ml.tensor.DecoderOps;
-import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.Linear;
+import computer.autonet.ml.tensor.Lookup;
+import computer.autonet.ml.tensor.Norm;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.RotaryAngles;
-import java.util.function.BiFunction;
+import computer.autonet.ml.tensor.TransformerOps;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One pass through a decoder with its LoRA adapter (LLAMA-01): the only definition of the layers, for training and for generation.
@@ -25,6 +32,7 @@ final class LlamaPass<T> {
 
     private final Ops<T> ops;
     private final DecoderOps<T> decoder;
+    private final TransformerOps<T> steps;
     private final DecoderShape shape;
     private final DecoderTensors names;
     private final DecoderWeights frozen;
@@ -36,6 +44,7 @@ final class LlamaPass<T> {
     LlamaPass(Ops<T> ops, DecoderShape shape, DecoderWeights frozen, LoraAdapter lora, Function<String, T> adapters) {
         this.ops = ops;
         this.decoder = ops.decoder();
+        this.steps = ops.transformer();
         this.shape = shape;
         this.names = shape.tensors();
         this.frozen = frozen;
@@ -45,20 +54,18 @@ final class LlamaPass<T> {
         this.gemma = shape.architecture() == Architecture.GEMMA3;
     }
 
-    /** The input of the output layer for the {@code wanted} ones of these tokens. Calls {@code attention} once for each layer. */
-    T hidden(int[] tokens, int[] positions, int[] wanted, Attention<T> attention) {
+    /** The logits after the {@code wanted} ones of these tokens; empty if there are none. Calls {@code attention} once for each layer. */
+    Optional<T> logits(int[] tokens, int[] positions, int[] wanted, Attention<T> attention) {
         var layers = new Layers(positions, attention);
-        T x = embed(tokens, positions);
         int last = shape.layers() - 1;
-        for (int i = 0; i < last; i++) {
-            x = layers.apply(i, x);
-        }
+        T x = layers.applyFirst(last, embed(tokens, positions), 0);
         T mixed = layers.attend(last, x);
-        return normalize(names.finalNorm(), finish(last, ops.selectRows(x, wanted), ops.selectRows(mixed, wanted)));
-    }
-
-    T logits(T hidden) {
-        return decoder.project(hidden, frozen.matrix(names.head()), null);
+        if (wanted.length == 0) {
+            return Optional.empty();
+        }
+        T states = finish(last, ops.selectRows(x, wanted), ops.selectRows(mixed, wanted));
+        var head = new Linear(frozen.matrix(names.head()), null);
+        return Optional.of(steps.projectAll(states, norm(names.finalNorm()), List.of(head)).get(0));
     }
 
     /** The loss of each scored token. The first {@code recomputedLayers} keep only their input for the backward pass. */
@@ -79,101 +86,104 @@ final class LlamaPass<T> {
                 positions,
                 (layer, window, queries, keys, values) ->
                         decoder.causalAttention(queries, keys, values, shape.headSize(), lengths, window));
-        T x = embed(tokens, positions);
-        for (int i = 0; i < shape.layers(); i++) {
-            int layer = i;
-            T input = x;
-            x = i < recomputedLayers ? decoder.recomputed(() -> layers.apply(layer, input)) : layers.apply(i, x);
-        }
-        return x;
+        return layers.applyFirst(shape.layers(), embed(tokens, positions), recomputedLayers);
     }
 
     private T embed(int[] tokens, int[] positions) {
-        FloatMatrix embeddings = frozen.matrix(names.embeddings()).select(tokens);
-        if (gemma) {
-            float scale = (float) Math.sqrt(shape.width());
-            for (int i = 0; i < embeddings.values().length; i++) {
-                embeddings.values()[i] *= scale;
-            }
-        }
-        T x = ops.constant(embeddings);
-        return gpt2
-                ? ops.add(
-                        x, ops.constant(frozen.matrix(DecoderTensors.POSITIONS).select(positions)), 1)
-                : x;
+        var words = new Lookup(frozen.matrix(names.embeddings()), tokens);
+        return steps.embed(
+                gpt2 ? List.of(words, new Lookup(frozen.matrix(DecoderTensors.POSITIONS), positions)) : List.of(words),
+                gemma ? (float) Math.sqrt(shape.width()) : 1);
     }
 
     /** The layers for rows at given positions. */
     private final class Layers {
         private final int rows;
-        private final BiFunction<Integer, T, T> rotation;
+        private final @Nullable IntFunction<RotaryAngles> angles;
         private final Attention<T> attention;
 
         Layers(int[] positions, Attention<T> attention) {
             this.rows = positions.length;
+            this.angles = gpt2 ? null : frozen.rotation(shape).apply(positions);
             this.attention = attention;
-            if (gpt2) {
-                this.rotation = (layer, x) -> x;
-            } else if (gemma) {
-                var angles = shape.local().angles(positions, frozen.vector(DecoderTensors.FREQUENCIES));
-                this.rotation = (layer, x) -> decoder.rotate(x, angles.apply(layer));
-            } else {
-                var angles = RotaryAngles.of(positions, frozen.vector(DecoderTensors.FREQUENCIES));
-                this.rotation = (layer, x) -> decoder.rotate(x, angles);
-            }
         }
 
-        T apply(int layer, T x) {
+        T applyFirst(int count, T embeddings, int recomputedLayers) {
+            T x = embeddings;
+            for (int i = 0; i < count; i++) {
+                int layer = i;
+                x = steps.layer(
+                        x,
+                        input -> layer < recomputedLayers ? decoder.recomputed(() -> apply(layer, input)) : apply(layer, input));
+            }
+            return x;
+        }
+
+        private T apply(int layer, T x) {
             return finish(layer, x, attend(layer, x));
         }
 
         T attend(int layer, T x) {
-            T input = normalize(names.attentionNorm(layer), x);
+            Norm norm = norm(names.attentionNorm(layer));
             if (gpt2) {
-                T fused = ops.reshape(project(layer, DecoderTensors.GPT2_QUERY_KEY_VALUE, input), shape.width());
+                T fused = ops.reshape(projectAll(layer, x, norm, DecoderTensors.GPT2_QUERY_KEY_VALUE).get(0), shape.width());
                 IntFunction<T> third = part -> ops.selectRows(
                         fused,
                         IntStream.range(0, rows).map(row -> 3 * row + part).toArray());
                 return attention.apply(layer, shape.window(layer), third.apply(0), third.apply(1), third.apply(2));
             }
-            T queries = project(layer, DecoderTensors.QUERY, input);
-            queries = position(layer, DecoderTensors.QUERY_NORM, queries, shape.queryWidth());
-            T keys = project(layer, DecoderTensors.KEY, input);
-            keys = position(layer, DecoderTensors.KEY_NORM, keys, shape.keyWidth());
-            return attention.apply(
-                    layer, shape.window(layer), queries, keys, project(layer, DecoderTensors.VALUE, input));
-        }
-
-        /** Normalizes each head and rotates it, as far as this layer does either. */
-        private T position(int layer, String norm, T heads, int width) {
-            T normalized = shape.architecture().normalizesHeads()
-                    ? ops.reshape(normalize(names.layer(layer) + norm, ops.reshape(heads, shape.headSize())), width)
-                    : heads;
-            return shape.rotates(layer) ? rotation.apply(layer, normalized) : normalized;
+            List<T> parts = projectAll(layer, x, norm, DecoderTensors.QUERY, DecoderTensors.KEY, DecoderTensors.VALUE);
+            boolean normalized = shape.architecture().normalizesHeads();
+            var heads = new TransformerOps.Heads(
+                    shape.headSize(),
+                    shape.heads(),
+                    shape.keyValueHeads(),
+                    normalized ? norm(names.layer(layer) + DecoderTensors.QUERY_NORM) : null,
+                    normalized ? norm(names.layer(layer) + DecoderTensors.KEY_NORM) : null);
+            List<T> positioned = steps.positionHeads(
+                    parts.get(0), parts.get(1), heads, angles != null && shape.rotates(layer) ? angles.apply(layer) : null);
+            return attention.apply(layer, shape.window(layer), positioned.get(0), positioned.get(1), parts.get(2));
         }
     }
 
     /** The rest of a layer whose attention gave {@code mixed}. */
     private T finish(int layer, T input, T mixed) {
-        T attended = project(layer, gpt2 ? DecoderTensors.GPT2_OUTPUT : DecoderTensors.OUTPUT, mixed);
-        T x = residual(layer, DecoderTensors.GEMMA_ATTENTION_OUTPUT_NORM, input, attended);
-        T transformed = feedForward(layer, normalize(names.feedForwardNorm(layer), x));
-        return residual(layer, DecoderTensors.GEMMA_FEED_FORWARD_OUTPUT_NORM, x, transformed);
+        String output = gpt2 ? DecoderTensors.GPT2_OUTPUT : DecoderTensors.OUTPUT;
+        T x = residual(layer, output, DecoderTensors.GEMMA_ATTENTION_OUTPUT_NORM, input, mixed);
+        String down = gpt2 ? DecoderTensors.GPT2_DOWN : DecoderTensors.DOWN;
+        return residual(layer, down, DecoderTensors.GEMMA_FEED_FORWARD_OUTPUT_NORM, x, hiddenUnits(layer, x));
     }
 
-    private T residual(int layer, String gemmaNorm, T input, T branch) {
-        return ops.add(input, gemma ? normalize(names.layer(layer) + gemmaNorm, branch) : branch, 1);
-    }
-
-    private T feedForward(int layer, T x) {
-        if (gpt2) {
-            return project(
-                    layer, DecoderTensors.GPT2_DOWN, decoder.tanhGelu(project(layer, DecoderTensors.GPT2_UP, x)));
+    /** Adds the projection of {@code branch} to {@code input}. */
+    private T residual(int layer, String module, String gemmaNorm, T input, T branch) {
+        if (!gemma && !lora.adapts(module)) {
+            return steps.projectAdded(branch, linear(layer, module), input);
         }
-        T gate = project(layer, DecoderTensors.GATE, x);
-        T up = project(layer, DecoderTensors.UP, x);
-        T gated = gemma ? decoder.multiply(decoder.tanhGelu(gate), up) : decoder.swiGlu(gate, up);
-        return project(layer, DecoderTensors.DOWN, gated);
+        T projected = project(layer, module, branch);
+        return ops.add(input, gemma ? normalize(names.layer(layer) + gemmaNorm, projected) : projected, 1);
+    }
+
+    private T hiddenUnits(int layer, T x) {
+        Norm norm = norm(names.feedForwardNorm(layer));
+        if (gpt2) {
+            return lora.adapts(DecoderTensors.GPT2_UP)
+                    ? decoder.tanhGelu(projectAll(layer, x, norm, DecoderTensors.GPT2_UP).get(0))
+                    : steps.projectActivated(x, norm, linear(layer, DecoderTensors.GPT2_UP), Activation.TANH_GELU);
+        }
+        Activation activation = gemma ? Activation.TANH_GELU : Activation.SILU;
+        if (lora.adapts(DecoderTensors.GATE) || lora.adapts(DecoderTensors.UP)) {
+            List<T> both = projectAll(layer, x, norm, DecoderTensors.GATE, DecoderTensors.UP);
+            return activation.gate(ops, both.get(0), both.get(1));
+        }
+        return steps.projectGated(x, norm, linear(layer, DecoderTensors.GATE), linear(layer, DecoderTensors.UP), activation);
+    }
+
+    private List<T> projectAll(int layer, T x, Norm norm, String... modules) {
+        if (Stream.of(modules).noneMatch(lora::adapts)) {
+            return steps.projectAll(x, norm, Stream.of(modules).map(module -> linear(layer, module)).toList());
+        }
+        T input = steps.normalize(x, norm);
+        return Stream.of(modules).map(module -> project(layer, module, input)).toList();
     }
 
     /** The order of the operators decides the order in which the gradient of {@code x} is summed, and so its bits. */
@@ -191,14 +201,16 @@ final class LlamaPass<T> {
         return decoder.project(x, frozen.matrix(name + WEIGHT), frozen.optionalVector(name + BIAS));
     }
 
-    private T normalize(String name, T x) {
-        float[] gain = frozen.vector(name + WEIGHT);
-        return gpt2
-                ? ops.layerNorm(x, row(gain), row(frozen.vector(name + BIAS)), shape.epsilon())
-                : decoder.rmsNorm(x, gain, shape.epsilon());
+    private Linear linear(int layer, String module) {
+        String name = names.layer(layer) + module;
+        return new Linear(frozen.matrix(name + WEIGHT), frozen.optionalVector(name + BIAS));
     }
 
-    private T row(float[] values) {
-        return ops.frozen(new FloatMatrix(1, values.length, values));
+    private T normalize(String name, T x) {
+        return steps.normalize(x, norm(name));
+    }
+
+    private Norm norm(String name) {
+        return new Norm(frozen.vector(name + WEIGHT), gpt2 ? frozen.vector(name + BIAS) : null, shape.epsilon());
     }
 }

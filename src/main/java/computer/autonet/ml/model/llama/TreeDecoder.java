@@ -67,9 +67,9 @@ public final class TreeDecoder {
          * @param wanted ascending indices into {@code tokens}; the result has a row for the successor of each
          */
         public TokenDistributions extend(int[] parents, int[] tokens, int[] wanted) {
-            LlamaPass<CpuTensor> layers = model.pass(ops, adapters);
-            CpuTensor hidden = layers.hidden(tokens, attention.extend(parents), wanted, attention::attend);
-            return new TokenDistributions(ops, layers.logits(hidden));
+            return new TokenDistributions(ops, model.pass(ops, adapters)
+                    .logits(tokens, attention.extend(parents), wanted, attention::attend)
+                    .orElseThrow());
         }
 
         /** Adds the gradient of the losses that were set on this pass's distributions to {@code sum}. Ends the pass. */

@@ -6,9 +6,9 @@ import computer.autonet.ml.model.FrozenEncoder;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.ParameterLayout;
+import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
-import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.ml.weights.OnnxGraphBuilder;
 import computer.autonet.ml.weights.StoredTensor;
@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** A linear head on the cached features of a frozen backbone (VISION-01, VISION-04, VISION-05). */
 final class VisionNetwork implements NeuralNetwork, FrozenEncoder {
@@ -110,13 +111,16 @@ final class VisionNetwork implements NeuralNetwork, FrozenEncoder {
         int count = Math.min(CENTERING_IMAGES, sample.count());
         int[] indices = new int[count];
         Arrays.setAll(indices, i -> (int) ((long) i * sample.count() / count));
-        var ops = new CpuOps(1);
-        float[] values = ops.values(standardized(ops, sample, indices));
+        float[] values = Backend.cpu(1).infer(ops -> standardizedValues(ops, sample, indices));
         float[] bias = new float[backbone.width()];
         for (int i = 0; i < values.length; i++) {
             bias[i % bias.length] -= values[i] / count;
         }
         return bias;
+    }
+
+    private <T> float[] standardizedValues(Ops<T> ops, EncodedExamples examples, int[] indices) {
+        return ops.values(standardized(ops, examples, indices));
     }
 
     /** Standardizing each image's features lets one learning rate suit all backbones. */
@@ -142,7 +146,11 @@ final class VisionNetwork implements NeuralNetwork, FrozenEncoder {
     }
 
     @Override
-    public List<float[]> features(Ops<?> ops, EncodedExamples examples, int[] indices) {
+    public List<float[]> features(Backend backend, EncodedExamples examples) {
+        return backend.infer(ops -> features(ops, examples, IntStream.range(0, examples.count()).toArray()));
+    }
+
+    List<float[]> features(Ops<?> ops, EncodedExamples examples, int[] indices) {
         List<float[]> rows = new ArrayList<>();
         for (int[] part : NeuralNetwork.split(indices, index -> 1, imagesPerPass)) {
             float[] values = pass(ops, examples, part);

@@ -4,6 +4,8 @@ import static computer.autonet.ml.tensor.KeyValueCache.PAGE_TOKENS;
 import static computer.autonet.ml.tensor.kernel.PageKernel.COLUMNS;
 import static computer.autonet.ml.tensor.kernel.PageKernel.ROWS;
 
+import computer.autonet.ml.tensor.CacheStep;
+import computer.autonet.ml.tensor.CacheStep.Span;
 import computer.autonet.ml.tensor.DecoderOps;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.KeyValueCache;
@@ -27,37 +29,23 @@ public final class CachedAttention {
 
     private static final ThreadLocal<float[]> SCORES = ThreadLocal.withInitial(() -> new float[0]);
 
-    /** Rows {@code firstRow} and on of the pass are the tokens of {@code cache} from {@code firstPosition} on. */
-    private record Span(KeyValueCache cache, int firstRow, int firstPosition) {
-        int tokens() {
-            return cache.length() - firstPosition;
-        }
-    }
-
     private final Kernels kernels;
     private final PageKernel kernel;
     private final ParallelLoop loop;
-    private final List<Span> spans = new ArrayList<>();
-    private int rows;
+    private final CacheStep step;
+    private final HeapPages pages;
 
-    public CachedAttention(int threads) {
-        this(CpuFeatures.kernels(), threads);
+    /** The step's pages must be {@link HeapPages}. */
+    public CachedAttention(CacheStep step) {
+        this(step, CpuFeatures.kernels(), new ParallelLoop(((HeapPages) step.store()).threads));
     }
 
-    CachedAttention(Kernels kernels, int threads) {
+    CachedAttention(CacheStep step, Kernels kernels, ParallelLoop loop) {
+        this.step = step;
+        this.pages = (HeapPages) step.store();
         this.kernels = kernels;
         this.kernel = kernels.pageKernel();
-        this.loop = new ParallelLoop(threads);
-    }
-
-    /** Declares the next rows of the pass to be the next tokens of {@code cache}, and extends it by them. */
-    public void add(KeyValueCache cache, int tokens) {
-        if (spans.stream().anyMatch(span -> span.cache.equals(cache))) {
-            throw new IllegalArgumentException("a sequence occurs twice in a batch");
-        }
-        spans.add(new Span(cache, rows, cache.length()));
-        cache.extend(tokens);
-        rows += tokens;
+        this.loop = loop;
     }
 
     /**
@@ -65,23 +53,24 @@ public final class CachedAttention {
      * token sees at most {@code window} tokens.
      */
     public FloatMatrix attend(int layer, int window, float[] queries, float[] keys, float[] values) {
+        int rows = step.rows();
         FloatMatrix output = FloatMatrix.zeros(rows, queries.length / rows);
         int group = queries.length / keys.length;
         List<Block> blocks = new ArrayList<>();
         long cost = 0;
-        for (Span span : spans) {
+        for (Span span : step.spans()) {
             for (int i = 0; i < span.tokens(); i++) {
-                span.cache.store(
-                        layer, span.firstPosition + i, keys, values, (span.firstRow + i) * (keys.length / rows));
+                int position = span.firstPosition() + i;
+                pages.store(HeapPages.page(span, layer, position), position, keys, values, (span.firstRow() + i) * (keys.length / rows));
             }
             int count = span.tokens() * group;
-            for (int head = 0; head < span.cache.heads(); head++) {
+            for (int head = 0; head < pages.heads; head++) {
                 for (int first = 0; first < count; first += BLOCK_QUERIES) {
                     blocks.add(
                             new Block(span, layer, window, head, group, first, Math.min(BLOCK_QUERIES, count - first)));
                 }
             }
-            cost += 2L * span.tokens() * Math.min(window, span.cache.length()) * output.columns();
+            cost += 2L * span.tokens() * Math.min(window, span.firstPosition() + span.tokens()) * output.columns();
         }
         loop.runEach(blocks.size(), cost, index -> blocks.get(index).attend(queries, output.values()));
         return output;
@@ -90,7 +79,6 @@ public final class CachedAttention {
     /** Consecutive queries of one sequence on one head of keys and values, by token and then by query head. */
     private final class Block {
         private final Span span;
-        private final KeyValueCache cache;
         private final int layer;
         private final int window;
         private final int head;
@@ -103,7 +91,6 @@ public final class CachedAttention {
 
         Block(Span span, int layer, int window, int head, int group, int first, int count) {
             this.span = span;
-            this.cache = span.cache;
             this.layer = layer;
             this.window = window;
             this.head = head;
@@ -120,21 +107,21 @@ public final class CachedAttention {
 
         /** The end of the positions that a query sees. */
         private int visible(int query) {
-            return span.firstPosition + (first + query) / group + 1;
+            return span.firstPosition() + (first + query) / group + 1;
         }
 
         /** Where a query is in the pass's queries and output. */
         private int offset(int query) {
-            int row = span.firstRow + (first + query) / group;
-            return ((row * cache.heads() + head) * group + (first + query) % group) * cache.headSize();
+            int row = span.firstRow() + (first + query) / group;
+            return ((row * pages.heads + head) * group + (first + query) % group) * pages.headSize;
         }
 
         void attend(float[] queries, float[] output) {
-            int width = cache.paddedHeadSize();
+            int width = pages.paddedHeadSize;
             int paddedCount = Gemm.ceilDiv(count, ROWS) * ROWS;
             float[] vectors = new float[paddedCount * width];
             for (int i = 0; i < count; i++) {
-                System.arraycopy(queries, offset(i), vectors, i * width, cache.headSize());
+                System.arraycopy(queries, offset(i), vectors, i * width, pages.headSize);
             }
             float[] scores = zeroScores(paddedCount * stride);
             addScores(vectors, width, scores);
@@ -147,21 +134,21 @@ public final class CachedAttention {
             addCommonValues(common, scores, vectors, width);
             for (int i = 0; i < count; i++) {
                 addValues(i, Math.max(common, visible(i - i % ROWS)), visible(i), scores, vectors, width);
-                System.arraycopy(vectors, i * width, output, offset(i), cache.headSize());
+                System.arraycopy(vectors, i * width, output, offset(i), pages.headSize);
             }
         }
 
         private void addScores(float[] queries, int width, float[] scores) {
             int end = visible(count - 1);
-            int keys = cache.keyOffset(head);
+            int keys = pages.keyOffset(head);
             for (int position = pageStart(start(0)); position < end; position += PAGE_TOKENS) {
-                float[] page = cache.page(layer, position);
-                kernel.multiplyRows(count, cache.headSize(), queries, 0, width, page, keys, scores, position, stride);
+                float[] page = HeapPages.page(span, layer, position);
+                kernel.multiplyRows(count, pages.headSize, queries, 0, width, page, keys, scores, position, stride);
             }
         }
 
         private void softmax(float[] scores) {
-            float scale = (float) (1 / Math.sqrt(cache.headSize()));
+            float scale = (float) (1 / Math.sqrt(pages.headSize));
             for (int i = 0; i < count; i++) {
                 kernels.softmax(MatrixView.row(scores, i * stride + start(i), visible(i) - start(i)), false, scale);
             }
@@ -172,14 +159,14 @@ public final class CachedAttention {
             int end = visible(count - 1);
             for (int position = from; position < end; position = pageStart(position) + PAGE_TOKENS) {
                 int rest = PAGE_TOKENS - position % PAGE_TOKENS;
-                float[] page = cache.page(layer, position);
-                int step = visible(0) - position >= rest ? count : ROWS;
-                for (int i = 0; i < count; i += step) {
+                float[] page = HeapPages.page(span, layer, position);
+                int height = visible(0) - position >= rest ? count : ROWS;
+                for (int i = 0; i < count; i += height) {
                     int depth = Math.min(rest, visible(i) - position);
                     for (int j = 0; depth > 0 && j < width; j += COLUMNS) {
-                        int values = cache.valueOffset(head, position, j);
+                        int values = pages.valueOffset(head, position, j);
                         kernel.multiplyRows(
-                                Math.min(step, count - i),
+                                Math.min(height, count - i),
                                 depth,
                                 weights,
                                 i * stride + position,
@@ -199,8 +186,8 @@ public final class CachedAttention {
                 for (int j = 0; j < width; j += COLUMNS) {
                     PageKernel.addMultiple(
                             weights[query * stride + position],
-                            cache.page(layer, position),
-                            cache.valueOffset(head, position, j),
+                            HeapPages.page(span, layer, position),
+                            pages.valueOffset(head, position, j),
                             sums,
                             query * width + j);
                 }

@@ -3,7 +3,9 @@ package computer.autonet.ml.tensor.cpu;
 import computer.autonet.ml.tensor.DecoderOps;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.Linear;
 import computer.autonet.ml.tensor.RotaryAngles;
+import computer.autonet.ml.tensor.quantized.RoundedMatrix;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,12 @@ record CpuDecoderOps(Tape tape) implements DecoderOps<CpuTensor> {
     public CpuTensor project(CpuTensor x, FrozenMatrix weight, float @Nullable [] bias) {
         if (x.columns() != weight.columns()) {
             throw new IllegalArgumentException(x.columns() + " inputs for a weight that takes " + weight.columns());
+        }
+        if (weight.storage() instanceof RoundedMatrix rounded) {
+            return constant(new RoundedLinear(new Linear(weight, bias), rounded).apply(tape, x.matrix()));
+        }
+        if (weight.storage() instanceof FrozenMatrix.PlainRows) {
+            return LinearOp.apply(tape, x, constant(weight.dense()), bias == null ? null : constant(new FloatMatrix(1, bias.length, bias)));
         }
         FloatMatrix y = FloatMatrix.zeros(x.rows(), weight.rows());
         for (int i = 0; bias != null && i < x.rows(); i++) {
@@ -27,6 +35,10 @@ record CpuDecoderOps(Tape tape) implements DecoderOps<CpuTensor> {
                 dy -> tape.kernels()
                         .backward(weight)
                         .multiplyAdd(dy.view(), dx.sum().view(), tape.loop()));
+    }
+
+    private static CpuTensor constant(FloatMatrix values) {
+        return new CpuTensor(values, false);
     }
 
     @Override

@@ -6,6 +6,7 @@ import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.SlidingWindow;
+import computer.autonet.ml.tensor.TransformerOps;
 import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import computer.autonet.ml.tensor.kernel.Kernels;
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
@@ -58,6 +59,11 @@ public final class CpuOps implements Ops<CpuTensor> {
     @Override
     public DecoderOps<CpuTensor> decoder() {
         return new CpuDecoderOps(tape);
+    }
+
+    @Override
+    public TransformerOps<CpuTensor> transformer() {
+        return new CpuTransformerOps(this, tape);
     }
 
     @Override

@@ -1,18 +1,21 @@
 package computer.autonet.ml.tensor.cpu;
 
+import computer.autonet.ml.tensor.Activation;
+import computer.autonet.ml.tensor.EncoderLayers;
+import computer.autonet.ml.tensor.EncoderLayers.Layer;
 import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.cpu.EncoderStack.Layer;
-import computer.autonet.ml.tensor.cpu.EncoderStack.Norm;
-import computer.autonet.ml.tensor.kernel.ScalarKernels;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.Linear;
+import computer.autonet.ml.tensor.Norm;
+import computer.autonet.ml.tensor.TransformerOps;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Compares the bits of a seeded {@link EncoderStack} with those of its layers on the scalar kernels. All NaNs count as equal. */
+/** Compares the bits of a seeded {@link EncoderPass} with those of its layers on the scalar kernels. All NaNs count as equal. */
 final class EncoderComparison {
     /** The shape of an encoder and its input. */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -36,19 +39,17 @@ final class EncoderComparison {
     private final Trial trial;
     private final SplittableRandom random;
     private final int width;
-    private final Map<EncoderLinear, FloatMatrix> weights = new HashMap<>();
-    private final EncoderStack stack;
+    private final EncoderLayers stack;
     final FloatMatrix embeddings;
 
     EncoderComparison(Trial trial, long seed) {
         this.trial = trial;
         random = new SplittableRandom(seed);
         width = trial.heads * trial.headSize;
-        stack = new EncoderStack(
+        stack = new EncoderLayers(
                 norm(),
                 Stream.generate(this::layer).limit(trial.layers).toList(),
                 trial.heads,
-                1e-5f,
                 trial.biased ? uniform(trial.heads, 9, 2) : null);
         embeddings = uniform(IntStream.of(trial.lengths).sum(), width, 1);
     }
@@ -74,52 +75,31 @@ final class EncoderComparison {
         return FloatMatrix.uniform(rows, columns, bound, random);
     }
 
-    private EncoderLinear linear(int outputs, int inputs) {
+    private Linear linear(int outputs, int inputs) {
         FloatMatrix weight = uniform(outputs, inputs, 3 / Math.sqrt(inputs));
-        float[] bias = uniform(1, outputs, 1).values();
-        EncoderLinear layer = trial.rounded ? new RoundedLinear(weight, bias) : EncoderLinear.exact(weight, bias);
-        weights.put(layer, weight);
-        return layer;
-    }
-
-    private CpuTensor apply(CpuOps ops, EncoderLinear layer, CpuTensor x) {
-        return layer instanceof RoundedLinear rounded
-                ? rounded.apply(ops, x)
-                : ops.linear(x, ops.frozen(Objects.requireNonNull(weights.get(layer))), row(ops, layer.bias));
-    }
-
-    private static CpuTensor row(CpuOps ops, float[] values) {
-        return ops.constant(new FloatMatrix(1, values.length, values));
+        return new Linear(trial.rounded ? FrozenMatrix.rounded(weight) : FrozenMatrix.of(weight), uniform(1, outputs, 1).values());
     }
 
     private Norm norm() {
-        return new Norm(uniform(1, width, 2).values(), uniform(1, width, 1).values());
+        return new Norm(uniform(1, width, 2).values(), uniform(1, width, 1).values(), 1e-5f);
     }
 
     float[] inBlocks(int threads, boolean firstOnly) {
         var copy = new FloatMatrix(embeddings.rows(), width, embeddings.values().clone());
-        return stack.states(new CpuOps(ScalarKernels.INSTANCE, threads), copy, trial.lengths, firstOnly)
+        return EncoderPass.states(stack, copy, trial.lengths, firstOnly, new ParallelLoop(threads))
                 .values();
     }
 
     float[] byOperators(CpuOps ops) {
-        CpuTensor x = normalize(ops, stack.embeddingNorm(), ops.constant(embeddings));
+        TransformerOps<CpuTensor> steps = ops.transformer();
+        CpuTensor x = steps.normalize(ops.constant(embeddings), stack.embeddingNorm());
         for (Layer layer : stack.layers()) {
-            CpuTensor mixed = ops.attention(
-                    apply(ops, layer.query(), x),
-                    apply(ops, layer.key(), x),
-                    apply(ops, layer.value(), x),
-                    trial.heads,
-                    trial.lengths,
-                    stack.attentionBias());
-            x = normalize(ops, layer.attentionNorm(), ops.add(apply(ops, layer.output(), mixed), x, 1));
-            CpuTensor hidden = ops.gelu(apply(ops, layer.up(), x));
-            x = normalize(ops, layer.outputNorm(), ops.add(apply(ops, layer.down(), hidden), x, 1));
+            List<CpuTensor> parts = steps.projectAll(x, null, List.of(layer.query(), layer.key(), layer.value()));
+            CpuTensor mixed = ops.attention(parts.get(0), parts.get(1), parts.get(2), trial.heads, trial.lengths, stack.attentionBias());
+            x = steps.projectAddedNormalized(mixed, layer.output(), x, layer.attentionNorm());
+            CpuTensor hidden = steps.projectActivated(x, null, layer.up(), Activation.GELU);
+            x = steps.projectAddedNormalized(hidden, layer.down(), x, layer.outputNorm());
         }
         return x.values();
-    }
-
-    private CpuTensor normalize(CpuOps ops, Norm norm, CpuTensor x) {
-        return ops.layerNorm(x, row(ops, norm.gain()), row(ops, norm.bias()), stack.epsilon());
     }
 }

@@ -1,13 +1,15 @@
 package computer.autonet.ml.tensor.cpu;
 
-import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.Linear;
 import computer.autonet.ml.tensor.kernel.Gemm;
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
+import computer.autonet.ml.tensor.quantized.RoundedMatrix;
 import java.nio.ByteBuffer;
-import java.util.Optional;
+import java.util.Objects;
 
-/** A frozen linear layer of an {@link EncoderStack}, in float32 or {@linkplain RoundedLinear at 8 bits}. Thread-safe. */
-public abstract sealed class EncoderLinear permits EncoderLinear.Exact, RoundedLinear {
+/** A frozen linear layer of an {@link EncoderPass}, in float32 or {@linkplain RoundedLinear at 8 bits}. Thread-safe. */
+abstract sealed class EncoderLinear permits EncoderLinear.Exact, RoundedLinear {
     /** Threads get whole tiles of the native kernels. */
     private static final int ROWS_PER_TASK = 24;
 
@@ -25,28 +27,29 @@ public abstract sealed class EncoderLinear permits EncoderLinear.Exact, RoundedL
         }
     }
 
-    EncoderLinear(int outputs, int inputs, float[] bias) {
-        if (bias.length != outputs) {
-            throw new IllegalArgumentException(bias.length + " biases for " + outputs + " outputs");
-        }
-        this.outputs = outputs;
-        this.inputs = inputs;
-        this.bias = bias;
+    EncoderLinear(Linear layer) {
+        this.outputs = layer.outputs();
+        this.inputs = layer.inputs();
+        this.bias = Objects.requireNonNullElseGet(layer.bias(), () -> new float[layer.outputs()]);
     }
 
-    /** It shares the arrays. The weight is [outputs, inputs]. */
-    public static EncoderLinear exact(FloatMatrix weight, float[] bias) {
-        return new Exact(weight.values(), 0, weight.columns(), weight.rows(), bias);
+    /** It shares the arrays. Exact weights stay in their blob if they are aligned there. */
+    static EncoderLinear of(Linear layer) {
+        if (layer.weight().storage() instanceof RoundedMatrix rounded) {
+            return new RoundedLinear(layer, rounded);
+        }
+        if (!(layer.weight().storage() instanceof FrozenMatrix.PlainRows plain)) {
+            throw new IllegalArgumentException("an encoder has the weights of a decoder");
+        }
+        long size = (long) Float.BYTES * layer.outputs() * layer.inputs();
+        return plain.stored()
+                .filter(bytes -> bytes.hasArray() && start(bytes) % Float.BYTES == 0 && bytes.remaining() == size)
+                .map(bytes -> new Exact(layer, bytes.array(), start(bytes) / Float.BYTES))
+                .orElseGet(() -> new Exact(layer, layer.weight().dense().values(), 0));
     }
 
-    /** The same for little-endian float32 weights, which it uses where they lie. Empty unless they are aligned in an array. */
-    public static Optional<EncoderLinear> inPlace(ByteBuffer weight, float[] bias) {
-        if (!weight.hasArray() || (weight.arrayOffset() + weight.position()) % Float.BYTES != 0) {
-            return Optional.empty();
-        }
-        int first = (weight.arrayOffset() + weight.position()) / Float.BYTES;
-        return Optional.of(
-                new Exact(weight.array(), first, weight.remaining() / Float.BYTES / bias.length, bias.length, bias));
+    private static int start(ByteBuffer bytes) {
+        return bytes.arrayOffset() + bytes.position();
     }
 
     /** The address of a block in the form that {@link #project} reads. {@code scratch} has room for its rounded form. */
@@ -71,8 +74,8 @@ public abstract sealed class EncoderLinear permits EncoderLinear.Exact, RoundedL
         /** Where the weights start in it, counted in floats. */
         private final int offset;
 
-        private Exact(Object weights, int offset, int inputs, int outputs, float[] bias) {
-            super(outputs, inputs, bias);
+        private Exact(Linear layer, Object weights, int offset) {
+            super(layer);
             this.weights = weights;
             this.offset = offset;
         }

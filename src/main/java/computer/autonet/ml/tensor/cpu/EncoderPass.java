@@ -2,16 +2,22 @@ package computer.autonet.ml.tensor.cpu;
 
 import static computer.autonet.ml.tensor.cpu.EncoderCalls.BLOCK_TOKENS;
 
+import computer.autonet.ml.tensor.EncoderLayers;
+import computer.autonet.ml.tensor.EncoderLayers.Layer;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.Linear;
+import computer.autonet.ml.tensor.Norm;
 import computer.autonet.ml.tensor.cpu.EncoderLinear.Target;
-import computer.autonet.ml.tensor.cpu.EncoderStack.Layer;
-import computer.autonet.ml.tensor.cpu.EncoderStack.Norm;
 import computer.autonet.ml.tensor.kernel.Gemm;
+import computer.autonet.ml.tensor.kernel.Kernels;
+import computer.autonet.ml.tensor.kernel.NativeKernels;
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import java.util.Arrays;
+import java.util.Objects;
 
 /**
- * One pass of an {@link EncoderStack} over sequences that lie end to end.
+ * One pass of {@link EncoderLayers} on the native kernels, over sequences that lie end to end. It gives the bits of the same layers in
+ * separate operators, but takes a block of tokens through half a layer while it is in the cache, and allocates only its result.
  *
  * <p>Its memory has the blocks of states, then those of queries, which attention replaces by its outputs, then the keys and the
  * values, and last the attention bias. Keys and values have one long line for each feature, because a sequence may span blocks.
@@ -29,7 +35,7 @@ final class EncoderPass implements AutoCloseable {
         void run(int block, int count, BlockMemory scratch, ParallelLoop inner);
     }
 
-    private final EncoderStack stack;
+    private final EncoderLayers stack;
     private final ParallelLoop loop;
     private final int width;
     private final int headSize;
@@ -46,7 +52,7 @@ final class EncoderPass implements AutoCloseable {
     private final int biasColumns;
     private final BlockMemory memory;
 
-    EncoderPass(EncoderStack stack, int[] lengths, ParallelLoop loop) {
+    private EncoderPass(EncoderLayers stack, int[] lengths, ParallelLoop loop) {
         this.stack = stack;
         this.loop = loop;
         width = stack.width();
@@ -67,6 +73,19 @@ final class EncoderPass implements AutoCloseable {
         memory = PASSES.take(biasLine() + Gemm.ceilDiv(biases.length, BLOCK_TOKENS));
         for (int i = 0; i < biases.length; i++) {
             memory.values().put(biasLine() * BLOCK_TOKENS + i, biases[i] / scale);
+        }
+    }
+
+    /** Whether these are the native kernels, and their encoder has given the bits of the scalar ones. */
+    static boolean runsOn(Kernels kernels) {
+        return kernels instanceof NativeKernels && EncoderComparison.passed();
+    }
+
+    /** The states of all tokens, or of the first of each sequence. It may overwrite the embeddings. */
+    static FloatMatrix states(EncoderLayers stack, FloatMatrix embeddings, int[] lengths, boolean firstOnly, ParallelLoop loop) {
+        stack.requireInput(embeddings, lengths);
+        try (var pass = new EncoderPass(stack, lengths, loop)) {
+            return pass.states(embeddings, firstOnly);
         }
     }
 
@@ -106,7 +125,7 @@ final class EncoderPass implements AutoCloseable {
         }
     }
 
-    FloatMatrix states(FloatMatrix embeddings, boolean firstOnly) {
+    private FloatMatrix states(FloatMatrix embeddings, boolean firstOnly) {
         FloatMatrix rows = embeddings;
         forEachBlock(tokens, 0, loop, (block, count, scratch, inner) -> {
             load(embeddings, block, count, stateLine(block));
@@ -145,14 +164,15 @@ final class EncoderPass implements AutoCloseable {
 
     /** A residual branch, the hidden units, and a rounded form of either. */
     private int scratchLines(Layer layer) {
-        return width + layer.up().outputs + RoundedLinear.lines(Math.max(width, layer.up().outputs));
+        return width + layer.up().outputs() + RoundedLinear.lines(Math.max(width, layer.up().outputs()));
     }
 
     private void project(Layer layer, int block, int count, BlockMemory scratch, ParallelLoop inner) {
-        long x = layer.query().prepare(count, memory.line(stateLine(block)), scratch.line(0));
-        layer.query().project(count, x, Target.block(memory.line(queryLine(block))), inner);
-        layer.key().project(count, x, new Target(keys(0, block * BLOCK_TOKENS), keyStride, false), inner);
-        layer.value().project(count, x, new Target(values(0, block * BLOCK_TOKENS), keyStride, false), inner);
+        EncoderLinear query = EncoderLinear.of(layer.query());
+        long x = query.prepare(count, memory.line(stateLine(block)), scratch.line(0));
+        query.project(count, x, Target.block(memory.line(queryLine(block))), inner);
+        EncoderLinear.of(layer.key()).project(count, x, new Target(keys(0, block * BLOCK_TOKENS), keyStride, false), inner);
+        EncoderLinear.of(layer.value()).project(count, x, new Target(values(0, block * BLOCK_TOKENS), keyStride, false), inner);
     }
 
     private void attend(int block, int count, boolean firstOnly, ParallelLoop inner) {
@@ -193,19 +213,22 @@ final class EncoderPass implements AutoCloseable {
     private void finish(Layer layer, int block, int count, BlockMemory scratch, ParallelLoop inner) {
         long branch = scratch.line(0);
         long hidden = scratch.line(width);
-        long rounded = scratch.line(width + layer.up().outputs);
-        long mixed = layer.output().prepare(count, memory.line(queryLine(block)), rounded);
-        layer.output().project(count, mixed, Target.block(branch), inner);
+        long rounded = scratch.line(width + layer.up().outputs());
+        apply(layer.output(), count, memory.line(queryLine(block)), rounded, Target.block(branch), inner);
         normalize(layer.attentionNorm(), block, count, branch);
-        long x = layer.up().prepare(count, memory.line(stateLine(block)), rounded);
-        layer.up().project(count, x, new Target(hidden, BLOCK_TOKENS, true), inner);
-        layer.down().project(count, layer.down().prepare(count, hidden, rounded), Target.block(branch), inner);
+        apply(layer.up(), count, memory.line(stateLine(block)), rounded, new Target(hidden, BLOCK_TOKENS, true), inner);
+        apply(layer.down(), count, hidden, rounded, Target.block(branch), inner);
         normalize(layer.outputNorm(), block, count, branch);
+    }
+
+    private static void apply(Linear layer, int count, long x, long scratch, Target y, ParallelLoop inner) {
+        EncoderLinear linear = EncoderLinear.of(layer);
+        linear.project(count, linear.prepare(count, x, scratch), y, inner);
     }
 
     private void normalize(Norm norm, int block, int count, long branch) {
         EncoderCalls.normalize(
-                count, width, branch, norm.gain(), norm.bias(), stack.epsilon(), memory.line(stateLine(block)));
+                count, width, branch, norm.gain(), Objects.requireNonNull(norm.bias()), norm.epsilon(), memory.line(stateLine(block)));
     }
 
     /** Finishes a layer for the first token of each sequence, which it moves to the first blocks. Returns a matrix for their states. */

@@ -1,12 +1,16 @@
 package computer.autonet.ml.tensor.cpu;
 
 import static computer.autonet.ml.tensor.cpu.EncoderCalls.BLOCK_TOKENS;
+import static computer.autonet.ml.tensor.quantized.RoundedMatrix.GROUP;
+import static computer.autonet.ml.tensor.quantized.RoundedMatrix.GROUP_WORDS;
+import static computer.autonet.ml.tensor.quantized.RoundedMatrix.MIN_RANGE;
 
 import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.Linear;
 import computer.autonet.ml.tensor.kernel.Gemm;
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.ml.tensor.kernel.ScalarKernels;
+import computer.autonet.ml.tensor.quantized.RoundedMatrix;
 import java.util.Arrays;
 
 /**
@@ -14,33 +18,14 @@ import java.util.Arrays;
  *
  * <p>The Java code defines the result. It multiplies the levels as floats, which is exact because a group's sum stays below 2²⁴.
  */
-public final class RoundedLinear extends EncoderLinear {
-    static final int GROUP = 128;
-
-    /** A group of a row has its levels, four in a word from the low byte on, and then as floats its scale and the sum of its levels. */
-    static final int GROUP_WORDS = GROUP / 4 + 2;
-
-    private static final int SCALE = GROUP / 4;
-    private static final int SUM = SCALE + 1;
-    private static final int MAX_WEIGHT = 127;
+final class RoundedLinear extends EncoderLinear {
     private static final int MAX_INPUT = 255;
 
-    /** A smaller range counts as zero, so that its inverse is finite. */
-    private static final float MIN_RANGE = 0x1p-100f;
+    private final RoundedMatrix weight;
 
-    private final int groups;
-    private final int[] words;
-
-    /** Rounds a finite weight of shape [outputs, inputs]. */
-    public RoundedLinear(FloatMatrix weight, float[] bias) {
-        super(weight.rows(), weight.columns(), bias);
-        groups = Gemm.ceilDiv(inputs, GROUP);
-        words = new int[outputs * groups * GROUP_WORDS];
-        for (int row = 0; row < outputs; row++) {
-            for (int group = 0; group < groups; group++) {
-                roundWeights(weight.values(), row * inputs + group * GROUP, size(group), start(row, group));
-            }
-        }
+    RoundedLinear(Linear layer, RoundedMatrix weight) {
+        super(layer);
+        this.weight = weight;
     }
 
     /** The lines that a rounded block of this many features takes. */
@@ -48,46 +33,14 @@ public final class RoundedLinear extends EncoderLinear {
         return Gemm.ceilDiv(features, GROUP) * GROUP_WORDS;
     }
 
-    private int size(int group) {
-        return Math.min(GROUP, inputs - group * GROUP);
-    }
-
-    private int start(int row, int group) {
-        return (row * groups + group) * GROUP_WORDS;
-    }
-
-    private void roundWeights(float[] values, int from, int size, int to) {
-        int magnitude = 0;
-        for (int k = 0; k < size; k++) {
-            magnitude = Math.max(magnitude, Float.floatToRawIntBits(values[from + k]) & Integer.MAX_VALUE);
-        }
-        float largest = Float.intBitsToFloat(magnitude);
-        if (largest < MIN_RANGE) {
-            return;
-        }
-        float factor = MAX_WEIGHT / largest;
-        int sum = 0;
-        for (int k = 0; k < size; k++) {
-            int level = (byte) Float.floatToRawIntBits(values[from + k] * factor + ScalarKernels.ROUNDER);
-            words[to + (k >> 2)] |= (level & 0xFF) << (k << 3);
-            sum += level;
-        }
-        words[to + SCALE] = Float.floatToRawIntBits(largest / MAX_WEIGHT);
-        words[to + SUM] = Float.floatToRawIntBits(sum);
-    }
-
-    /** The layer as an operator of a pass, which must be one of {@link CpuOps}. */
-    public <T> T apply(Ops<T> ops, T x) {
-        float[] values = ops.values(x);
-        var rows = new FloatMatrix(values.length / inputs, inputs, values);
-        Tape tape = EncoderStack.tape(ops);
-        return ops.constant(EncoderStack.runsOn(ops) ? multiplyInBlocks(rows, tape.loop()) : multiply(rows, tape));
+    FloatMatrix apply(Tape tape, FloatMatrix x) {
+        return EncoderPass.runsOn(tape.kernels()) ? multiplyInBlocks(x, tape.loop()) : multiply(x, tape);
     }
 
     private FloatMatrix multiply(FloatMatrix x, Tape tape) {
         float[][] y = new float[x.rows()][];
         Arrays.setAll(y, row -> bias.clone());
-        for (int group = 0; group < groups; group++) {
+        for (int group = 0; group < weight.groups(); group++) {
             addGroup(x, group, y, tape);
         }
         FloatMatrix result = FloatMatrix.zeros(x.rows(), outputs);
@@ -98,17 +51,14 @@ public final class RoundedLinear extends EncoderLinear {
     }
 
     private void addGroup(FloatMatrix x, int group, float[][] y, Tape tape) {
-        int size = size(group);
+        int size = weight.size(group);
         FloatMatrix weights = FloatMatrix.zeros(outputs, size);
         float[] scales = new float[outputs];
         float[] sums = new float[outputs];
         for (int row = 0; row < outputs; row++) {
-            int start = start(row, group);
-            for (int k = 0; k < size; k++) {
-                weights.values()[row * size + k] = (byte) (words[start + (k >> 2)] >> (k << 3));
-            }
-            scales[row] = Float.intBitsToFloat(words[start + SCALE]);
-            sums[row] = Float.intBitsToFloat(words[start + SUM]);
+            weight.readLevels(row, group, weights.values(), row * size);
+            scales[row] = weight.scale(row, group);
+            sums[row] = weight.sumOfLevels(row, group);
         }
         FloatMatrix levels = FloatMatrix.zeros(x.rows(), size);
         Grid[] grids = new Grid[x.rows()];
@@ -176,6 +126,6 @@ public final class RoundedLinear extends EncoderLinear {
     @Override
     void projectRows(int count, int first, int rows, long prepared, Target y) {
         EncoderCalls.projectRounded(
-                count, first, rows, groups, words, bias, prepared, y.address(), y.stride(), y.gelu());
+                count, first, rows, weight.groups(), weight.words(), bias, prepared, y.address(), y.stride(), y.gelu());
     }
 }

@@ -2,6 +2,7 @@ package computer.autonet.ml.tensor.quantized;
 
 import static computer.autonet.ml.tensor.quantized.WeightFormat.BLOCK_ROWS;
 
+import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.kernel.Gemm;
 import computer.autonet.ml.tensor.kernel.ScalarKernels;
 import java.nio.ByteBuffer;
@@ -14,7 +15,7 @@ import java.nio.ByteOrder;
  * <p>They are ordered by block of rows, and then by group of columns; both are padded with zeros. A group consists of lines with two
  * bytes for each row: first a line of little-endian BF16 scales, then the levels.
  */
-public abstract sealed class QuantizedMatrix permits Int8Matrix, Int4Matrix {
+public abstract sealed class QuantizedMatrix implements FrozenMatrix.RowReader permits Int8Matrix, Int4Matrix {
     public static final int LINE = 2 * BLOCK_ROWS;
     static final int BF16_NAN = 0x7FC0;
 
@@ -77,7 +78,7 @@ public abstract sealed class QuantizedMatrix permits Int8Matrix, Int4Matrix {
     }
 
     /** Direct and little-endian; for absolute reads only. */
-    ByteBuffer bytes() {
+    public ByteBuffer bytes() {
         return bytes;
     }
 
@@ -90,7 +91,8 @@ public abstract sealed class QuantizedMatrix permits Int8Matrix, Int4Matrix {
         return Float.intBitsToFloat(bytes.getShort(offset(row, group) + 2 * scaleIndex(row % BLOCK_ROWS)) << 16);
     }
 
-    public void readRow(int row, float[] target, int offset) {
+    @Override
+    public void read(int row, float[] target, int offset) {
         int[] levels = new int[format.group];
         for (int group = 0, first = 0; first < columns; group++, first += levels.length) {
             readLevels(row, group, levels);

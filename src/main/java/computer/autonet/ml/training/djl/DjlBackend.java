@@ -6,6 +6,10 @@ import ai.djl.ndarray.types.Shape;
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.PageStore;
+import computer.autonet.ml.tensor.Workload;
+import computer.autonet.ml.tensor.cpu.HeapPages;
+import computer.autonet.port.training.DeviceFootprint;
 import java.lang.ref.Cleaner;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +43,21 @@ public final class DjlBackend implements Backend {
                 }
             });
         }
+    }
+
+    @Override
+    public String name() {
+        return "DJL";
+    }
+
+    @Override
+    public boolean supports(Workload workload) {
+        return workload != Workload.QUANTIZED_TEXT;
+    }
+
+    @Override
+    public PageStore openPages(PageStore.Shape shape, DeviceFootprint model) {
+        return new HeapPages(shape, threads);
     }
 
     private Optional<NDArray> resident(FloatMatrix values) {

@@ -149,7 +149,7 @@ class DecoderVariantsTest {
     void generationGivesTheLossOfTraining(Variant variant) {
         LlamaModel model = variant.open();
         int[] ids = Arrays.copyOf(EXAMPLES.tokens(0), 20);
-        LlamaDecoder.Sequence sequence = new LlamaDecoder(model, parameters(model), 1).newSequence();
+        LlamaDecoder.Sequence sequence = new LlamaDecoder(model, parameters(model)).newSequence();
         double sum = 0;
         for (int i = 1; i < ids.length; i++) {
             sum -= Math.log(RowSoftmax.of(sequence.append(ids[i - 1]), 1)[ids[i]]);

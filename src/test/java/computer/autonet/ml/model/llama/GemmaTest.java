@@ -164,7 +164,7 @@ class GemmaTest {
         FloatBuffer logits = FloatBuffer.allocate(TinyCheckpoint.VOCABULARY
                 * sequences.stream().mapToInt(ids -> ids.length).sum());
         for (int[] ids : sequences) {
-            LlamaDecoder.Sequence sequence = new LlamaDecoder(model, parameters, 1).newSequence();
+            LlamaDecoder.Sequence sequence = new LlamaDecoder(model, parameters).newSequence();
             Arrays.stream(ids).forEach(id -> logits.put(sequence.append(id)));
         }
 

@@ -64,7 +64,7 @@ class LlamaModelTest {
     }
 
     private LlamaDecoder.Sequence sequence(LlamaModel opened) {
-        return new LlamaDecoder(opened, parameters, 1).newSequence();
+        return new LlamaDecoder(opened, parameters).newSequence();
     }
 
     @Test

@@ -44,7 +44,7 @@ public final class SampleDecoder {
     /** Of training over two micro-batches, and of the probabilities of a generation. */
     public static String hashes(int threads) {
         KnownAnswer.requireOnce(new LlamaFamily());
-        LlamaDecoder.Sequence sequence = new LlamaDecoder(open(threads), parameters(), threads).newSequence();
+        LlamaDecoder.Sequence sequence = new LlamaDecoder(open(threads), parameters()).newSequence();
         ByteBuffer bytes = ByteBuffer.allocate(Float.BYTES * SHAPE.positions() * SHAPE.vocabulary());
         FloatBuffer probabilities = bytes.asFloatBuffer();
         IntStream.range(0, SHAPE.positions())

@@ -2,12 +2,16 @@ package computer.autonet.ml.tensor.cpu;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.ml.tensor.CacheStep;
 import computer.autonet.ml.tensor.DecoderOps;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.KeyValueCache;
+import computer.autonet.ml.tensor.PageStore;
 import computer.autonet.ml.tensor.kernel.Kernels;
 import computer.autonet.ml.tensor.kernel.KernelsTest;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +23,10 @@ class CachedAttentionTest {
     private static final int HEADS = 2;
 
     private final SplittableRandom random = new SplittableRandom(1);
+
+    private static KeyValueCache cache(int heads, int headSize) {
+        return new KeyValueCache(new HeapPages(new PageStore.Shape(1, heads, headSize), 1));
+    }
 
     private static float[] rows(FloatMatrix matrix, int from, int to) {
         return Arrays.copyOfRange(matrix.values(), from * matrix.columns(), to * matrix.columns());
@@ -41,11 +49,10 @@ class CachedAttentionTest {
                         window)
                 .matrix();
         for (Kernels kernels : KernelsTest.kernels().toList()) {
-            var cache = new KeyValueCache(1, HEADS, headSize);
+            var cache = cache(HEADS, headSize);
             int from = 0;
             for (int to : new int[] {1, 4, 38, 39, 66, TOKENS}) {
-                var attention = new CachedAttention(kernels, 2);
-                attention.add(cache, to - from);
+                var attention = new CachedAttention(CacheStep.extend(List.of(cache), to - from), kernels, new ParallelLoop(2));
                 assertThat(attention
                                 .attend(
                                         0,
@@ -64,8 +71,7 @@ class CachedAttentionTest {
     @Test
     void anOverflowDoesNotOutliveItsWindow() {
         float[] values = {Float.POSITIVE_INFINITY, 1, 2, 3, 4, 5};
-        var attention = new CachedAttention(1);
-        attention.add(new KeyValueCache(1, 1, 2), 3);
+        var attention = new CachedAttention(CacheStep.extend(List.of(cache(1, 2)), 3));
         assertThat(attention.attend(0, 2, new float[6], new float[6], values).values())
                 .endsWith(3, 4);
     }
@@ -73,8 +79,7 @@ class CachedAttentionTest {
     @Test
     void anOverflowDoesNotReachEarlierTokens() {
         float[] values = {1, 2, Float.POSITIVE_INFINITY, 4};
-        var attention = new CachedAttention(1);
-        attention.add(new KeyValueCache(1, 1, 2), 2);
+        var attention = new CachedAttention(CacheStep.extend(List.of(cache(1, 2)), 2));
         assertThat(attention
                         .attend(0, DecoderOps.NO_WINDOW, new float[4], new float[4], values)
                         .values())

@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
+import computer.autonet.ml.tensor.EncoderLayers;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.Linear;
+import computer.autonet.ml.tensor.Norm;
 import computer.autonet.ml.tensor.cpu.EncoderComparison.Trial;
 import computer.autonet.ml.tensor.kernel.KernelChoice;
 import computer.autonet.ml.tensor.kernel.KernelLibraries;
 import computer.autonet.ml.tensor.kernel.NativeCalls;
 import computer.autonet.ml.tensor.kernel.NativeLibrary;
+import computer.autonet.ml.tensor.quantized.RoundedMatrix;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -48,7 +53,7 @@ class EncoderStackTest {
         int dot = -2 * 255 + 10 * 7;
         int sum = 127 - 2 + 4 + 10;
         for (CpuOps ops : List.of(CpuOps.scalar(), new CpuOps(2))) {
-            assertThat(apply(new RoundedLinear(weight, new float[] {3}), ops, x))
+            assertThat(apply(new Linear(FrozenMatrix.rounded(weight), new float[] {3}), ops, x))
                     .containsExactly(3 + (dot / 8f - 2 * sum) / 64);
         }
     }
@@ -57,13 +62,13 @@ class EncoderStackTest {
     void anOutlierCoarsensOnlyItsOwnGroup() {
         var random = new SplittableRandom(1);
         FloatMatrix weight = FloatMatrix.uniform(1, 384, 0.1, random);
-        Arrays.fill(weight.values(), 0, RoundedLinear.GROUP, 0);
+        Arrays.fill(weight.values(), 0, RoundedMatrix.GROUP, 0);
         FloatMatrix x = FloatMatrix.uniform(1, 384, 1, random);
         x.values()[5] = 1e6f;
         CpuOps scalar = CpuOps.scalar();
         float exact =
                 scalar.linear(scalar.constant(x), scalar.frozen(weight), null).values()[0];
-        assertThat(apply(new RoundedLinear(weight, new float[1]), new CpuOps(1), x)[0])
+        assertThat(apply(new Linear(FrozenMatrix.rounded(weight), new float[1]), new CpuOps(1), x)[0])
                 .isCloseTo(exact, within(0.02f));
     }
 
@@ -84,7 +89,7 @@ class EncoderStackTest {
             {Float.NEGATIVE_INFINITY, 1, 2}
         };
         var weight = new FloatMatrix(3, 3, new float[] {1, -2, 0.5f, 0, -0f, 1e-35f, max, -max, 1});
-        var layer = new RoundedLinear(weight, new float[] {-0f, -0f, 1});
+        var layer = new Linear(FrozenMatrix.rounded(weight), new float[] {-0f, -0f, 1});
         for (float[] row : rows) {
             var x = new FloatMatrix(1, 3, row);
             assertThat(Arrays.toString(apply(layer, new CpuOps(1), x)))
@@ -95,14 +100,14 @@ class EncoderStackTest {
 
     @Test
     void tensorsThatDoNotFitTogetherNeverReachNativeCode() {
-        EncoderLinear square = EncoderLinear.exact(FloatMatrix.zeros(4, 4), new float[4]);
-        EncoderLinear wide = EncoderLinear.exact(FloatMatrix.zeros(4, 5), new float[4]);
-        var norm = new EncoderStack.Norm(new float[4], new float[4]);
-        var layer = new EncoderStack.Layer(square, square, square, square, norm, square, wide, norm);
-        assertThatIllegalArgumentException().isThrownBy(() -> new EncoderStack(norm, List.of(layer), 2, 1, null));
+        var square = new Linear(FrozenMatrix.of(FloatMatrix.zeros(4, 4)), new float[4]);
+        var wide = new Linear(FrozenMatrix.of(FloatMatrix.zeros(4, 5)), new float[4]);
+        var norm = new Norm(new float[4], new float[4], 1);
+        var layer = new EncoderLayers.Layer(square, square, square, square, norm, square, wide, norm);
+        assertThatIllegalArgumentException().isThrownBy(() -> new EncoderLayers(norm, List.of(layer), 2, null));
     }
 
-    private static float[] apply(RoundedLinear layer, CpuOps ops, FloatMatrix x) {
-        return layer.apply(ops, ops.constant(x)).values();
+    private static float[] apply(Linear layer, CpuOps ops, FloatMatrix x) {
+        return ops.decoder().project(ops.constant(x), layer.weight(), layer.bias()).values();
     }
 }

@@ -51,7 +51,7 @@ class GrpoFamilyTest {
         SavedModel saved = SampleGrpo.model();
         float[] parameters = randomParameters(saved);
         EncodedExamples tasks = SampleGrpo.tasks().select(new int[] {0, 1, 0, 2, 3, 4, 5});
-        var decoder = new LlamaDecoder(GrpoFamily.withoutEnvironment(saved).open(1), parameters, 1);
+        var decoder = new LlamaDecoder(GrpoFamily.withoutEnvironment(saved).open(1), parameters);
 
         List<Group> groups = ((EnvironmentModel) saved.open(2)).sample(parameters, tasks, 7);
 
