@@ -1,11 +1,14 @@
 package computer.autonet.ml.inference;
 
 import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.model.bert.Backbones;
 import computer.autonet.ml.model.bert.QuantizedEncoders;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import computer.autonet.ml.model.bert.TextHeadModel;
+import computer.autonet.ml.model.llama.LlamaDecoder;
 import computer.autonet.ml.model.vision.ImageHeadModel;
 import computer.autonet.ml.tensor.Backend;
+import computer.autonet.ml.tensor.Workload;
 import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.ml.training.GuardedDevice;
@@ -18,6 +21,7 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
+import computer.autonet.port.training.TrainingException;
 import computer.autonet.protocol.learning.Parameters;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -70,6 +74,45 @@ public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> 
         return new ModelLoader(Backend.cpu(threads), threads);
     }
 
+    /** Whether the back end runs this kind of model, however large it is. */
+    public boolean supports(ModelManifest manifest) {
+        return backend.supports(isText(manifest) ? textWorkload(Quantization.of(manifest)) : Workload.OTHER);
+    }
+
+    /** Throws unless the back end {@link #supports} the model and has room for it. It needs none of the model's files. */
+    public void requireSupport(ModelManifest manifest) {
+        if (backend instanceof Backend.Cpu) {
+            return;
+        }
+        if (!supports(manifest)) {
+            throw unsupported(describe("a model of family " + manifest.family(), Quantization.of(manifest)));
+        }
+        if (LanguageModels.generatesText(manifest)) {
+            backend.requireRoom(LlamaDecoder.footprint(manifest, backend.batching()));
+        } else if (isText(manifest)) {
+            backend.requireRoom(Backbones.footprint(manifest, backend.batching()));
+        }
+    }
+
+    private static boolean isText(ModelManifest manifest) {
+        return LanguageModels.generatesText(manifest) || manifest.family().equals("bert");
+    }
+
+    private static Workload textWorkload(Quantization quantization) {
+        return quantization == Quantization.NONE ? Workload.TEXT : Workload.QUANTIZED_TEXT;
+    }
+
+    private static String describe(String model, Quantization quantization) {
+        return quantization == Quantization.NONE ? model : model + " with " + quantization + " weights";
+    }
+
+    private TrainingException unsupported(String model) {
+        return new TrainingException(
+                TrainingException.Reason.ENGINE_UNAVAILABLE,
+                model + " does not run on " + backend.name(),
+                "leave out --engine");
+    }
+
     /** Throws MODEL_UNSUPPORTED unless the model {@link LanguageModels#generatesText}. */
     public TextGenerator generator(SavedModel model) {
         return generator(model, BlobOrigin.LOCAL);
@@ -81,30 +124,39 @@ public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> 
             Failover<TextGenerator> models = lazily(loader -> loader.generator(model, origin), TextGenerator::close);
             return new FailoverGenerator(models, models.current());
         }
+        requireSupport(model.manifest());
         return LanguageModels.open(model, backend, threads, origin);
     }
 
     /** A trained model that does not generate text. It serves one thread at a time. */
     public TrainableModel predictor(SavedModel model) {
+        requireSupport(model.manifest());
         return ComputeEngine.place(QuantizedEncoders.open(model, threads), backend);
     }
 
     /** A pretrained text encoder with its own head. */
     public TextHeadModel textHead(SavedModel model) {
-        ComputeEngine.requireCpu(backend);
-        return new TextHeadModel(model.manifest(), model.frozen(), threads);
+        requireSupport(model.manifest());
+        return new TextHeadModel(model.manifest(), model.frozen(), backend, threads);
     }
 
     /** A pretrained image classifier. */
     public ImageHeadModel imageHead(SavedModel model) {
-        ComputeEngine.requireCpu(backend);
+        if (!(backend instanceof Backend.Cpu)) {
+            throw unsupported("a pretrained image model");
+        }
         return new ImageHeadModel(model.manifest(), model.frozen(), threads);
     }
 
     /** The encoder in a Hugging Face folder. */
     public SentenceEncoder sentenceEncoder(Path folder, Quantization quantization) {
-        ComputeEngine.requireCpu(backend);
-        return SentenceEncoder.pretrained(folder, quantization, threads);
+        if (!(backend instanceof Backend.Cpu)) {
+            if (!backend.supports(textWorkload(quantization))) {
+                throw unsupported(describe("a text encoder", quantization));
+            }
+            backend.requireRoom(Backbones.footprint(Backbones.describe(folder), quantization, backend.batching()));
+        }
+        return SentenceEncoder.pretrained(folder, quantization, backend, threads);
     }
 
     /** A model of any family on this machine, as the function that a market sells. */

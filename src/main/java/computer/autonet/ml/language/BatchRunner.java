@@ -32,7 +32,8 @@ final class BatchRunner implements AutoCloseable {
         this.decoder = decoder;
         HeapShare share = HeapShare.open(weights);
         this.heap = share;
-        this.scheduler = new BatchScheduler(decoder, threads, () -> decoder.devicePages().orElseGet(() -> decoder.heapPages(share.cacheBytes())));
+        this.scheduler = new BatchScheduler(
+                decoder, threads, () -> decoder.devicePages().orElseGet(() -> decoder.heapPages(share.cacheBytes())));
     }
 
     LlamaDecoder decoder() {

@@ -143,7 +143,8 @@ final class BatchScheduler {
     private void admit(int pages) {
         boolean passing = false;
         int reserved = reservedPages();
-        for (Iterator<DecodingTask> each = waiting.iterator(); each.hasNext() && running.size() < batching.sequences(); ) {
+        for (Iterator<DecodingTask> each = waiting.iterator();
+                each.hasNext() && running.size() < batching.sequences(); ) {
             DecodingTask task = each.next();
             // A spare page for each running task keeps a new one from being preempted at once.
             boolean fits = reserved + running.size() + pagesFor(task) <= pages;
@@ -169,9 +170,10 @@ final class BatchScheduler {
         boolean heap = decoder.devicePages().isEmpty();
         return new GenerationException(
                 GenerationException.Reason.CACHE_FULL,
-                (heap ? "the heap" : "the device") + " has room for the keys and values of " + (long) pages * KeyValueCache.PAGE_TOKENS
-                        + " tokens, and the request needs more",
-                "shorten the prompt or the reply, or " + (heap ? "set a larger AUTONET_HEAP" : "use a device with more memory"));
+                (heap ? "the heap" : "the device") + " has room for the keys and values of "
+                        + (long) pages * KeyValueCache.PAGE_TOKENS + " tokens, and the request needs more",
+                "shorten the prompt or the reply, or "
+                        + (heap ? "set a larger AUTONET_HEAP" : "use a device with more memory"));
     }
 
     /** Tasks that arrive together would otherwise each compute their common beginning. */
@@ -230,7 +232,9 @@ final class BatchScheduler {
         }
         batch.forEach(each -> each.task.setReadTokens(each.sequence.length()));
         // Choosing a token takes several passes over its logits.
-        long cost = 4L * batch.stream().filter(each -> !each.task.isGreedy()).count() * decoder.shape().vocabulary();
+        long cost = 4L
+                * batch.stream().filter(each -> !each.task.isGreedy()).count()
+                * decoder.shape().vocabulary();
         loop.runEach(batch.size(), cost, i -> deliver(logits.get(i), batch.get(i).task));
     }
 
@@ -249,7 +253,8 @@ final class BatchScheduler {
             inputs.add(new LlamaDecoder.Input(
                     each.sequence,
                     Arrays.copyOfRange(each.task.tokens(), from, to),
-                    Math.max(0, to - each.task.firstWanted()), each.task.isGreedy()));
+                    Math.max(0, to - each.task.firstWanted()),
+                    each.task.isGreedy()));
         }
         return inputs;
     }

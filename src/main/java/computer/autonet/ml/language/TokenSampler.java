@@ -45,7 +45,8 @@ final class TokenSampler {
     }
 
     private boolean adjusts() {
-        return !settings.adjustments().equals(LogitAdjustments.NONE) || settings.controls().repetitionPenalty() != 1;
+        return !settings.adjustments().equals(LogitAdjustments.NONE)
+                || settings.controls().repetitionPenalty() != 1;
     }
 
     /** Chooses the next token. Its log probability is that of these logits, before any adjustment. */

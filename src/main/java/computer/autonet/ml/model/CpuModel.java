@@ -170,7 +170,8 @@ public record CpuModel(
         }
     }
 
-    private <T> float[] outputs(Ops<T> ops, Function<String, FloatMatrix> weights, EncodedExamples examples, int[] part) {
+    private <T> float[] outputs(
+            Ops<T> ops, Function<String, FloatMatrix> weights, EncodedExamples examples, int[] part) {
         return ops.values(network.infer(ops, weights.andThen(ops::constant), examples, part));
     }
 

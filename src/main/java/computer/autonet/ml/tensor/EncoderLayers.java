@@ -9,7 +9,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param attentionBias as in {@link Ops#attention}
  */
-public record EncoderLayers(Norm embeddingNorm, List<Layer> layers, int heads, @Nullable FloatMatrix attentionBias) {
+public record EncoderLayers(
+        Norm embeddingNorm,
+        List<Layer> layers,
+        int heads,
+        @Nullable FloatMatrix attentionBias) {
     /** Attention with its output projection, and a feed-forward network with GELU. Each is followed by a residual sum and a norm. */
     public record Layer(
             Linear query,
@@ -34,7 +38,9 @@ public record EncoderLayers(Norm embeddingNorm, List<Layer> layers, int heads, @
                         && square.outputs() == width
                         && square.weight().format() == layer.query.weight().format());
             }
-            require(layer.up.inputs() == width && layer.down.inputs() == layer.up.outputs() && layer.down.outputs() == width);
+            require(layer.up.inputs() == width
+                    && layer.down.inputs() == layer.up.outputs()
+                    && layer.down.outputs() == width);
             require(fits(layer.attentionNorm, width) && fits(layer.outputNorm, width));
         }
     }

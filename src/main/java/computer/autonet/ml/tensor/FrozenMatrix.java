@@ -80,7 +80,11 @@ public final class FrozenMatrix {
     }
 
     public FrozenMatrix(QuantizedMatrix quantized) {
-        this(quantized.rows(), quantized.columns(), quantized instanceof Int8Matrix ? Format.INT8 : Format.INT4, quantized);
+        this(
+                quantized.rows(),
+                quantized.columns(),
+                quantized instanceof Int8Matrix ? Format.INT8 : Format.INT4,
+                quantized);
     }
 
     private FrozenMatrix(int rows, int columns, Format format, RowReader storage) {
@@ -155,13 +159,16 @@ public final class FrozenMatrix {
 
     /** The bytes of a matrix that is not {@link Format#FLOAT}, read-only and little-endian, in its format's layout. */
     public ByteBuffer packed() {
-        ByteBuffer bytes = storage instanceof RoundedMatrix rounded ? rounded.bytes() : ((QuantizedMatrix) storage).bytes();
+        ByteBuffer bytes =
+                storage instanceof RoundedMatrix rounded ? rounded.bytes() : ((QuantizedMatrix) storage).bytes();
         return bytes.asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN);
     }
 
     /** The transpose as a right operand for many rows. Like the methods below, it is for the formats of a decoder. */
     public RightOperand transposed(Kernels kernels) {
-        return storage instanceof QuantizedMatrix quantized ? new QuantizedProduct(kernels, quantized) : kernels.forward(this);
+        return storage instanceof QuantizedMatrix quantized
+                ? new QuantizedProduct(kernels, quantized)
+                : kernels.forward(this);
     }
 
     /** {@code y += x thisᵀ}, by the fastest method for the number of rows. */
@@ -178,7 +185,9 @@ public final class FrozenMatrix {
             return held.blocks;
         }
         throw new IllegalStateException(
-                format == Format.FLOAT ? "these weights are not held in blocks" : "quantized weights serve only inference");
+                format == Format.FLOAT
+                        ? "these weights are not held in blocks"
+                        : "quantized weights serve only inference");
     }
 
     public int blocks() {

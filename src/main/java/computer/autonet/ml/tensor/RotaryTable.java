@@ -17,7 +17,8 @@ public final class RotaryTable {
         FloatMatrix cosines = FloatMatrix.zeros(positions.length, width);
         FloatMatrix sines = FloatMatrix.zeros(positions.length, width);
         for (int i = 0; i < positions.length; i++) {
-            RotaryAngles row = known.computeIfAbsent(positions[i], position -> RotaryAngles.of(new int[] {position}, frequencies));
+            RotaryAngles row =
+                    known.computeIfAbsent(positions[i], position -> RotaryAngles.of(new int[] {position}, frequencies));
             System.arraycopy(row.cosines().values(), 0, cosines.values(), i * width, width);
             System.arraycopy(row.sines().values(), 0, sines.values(), i * width, width);
         }

@@ -21,7 +21,12 @@ public interface TransformerOps<T> {
      * @param queries the number of heads of queries, and {@code keys} that of keys
      * @param queryNorm an RMS norm for each head, like {@code keyNorm}
      */
-    record Heads(int size, int queries, int keys, @Nullable Norm queryNorm, @Nullable Norm keyNorm) {}
+    record Heads(
+            int size,
+            int queries,
+            int keys,
+            @Nullable Norm queryNorm,
+            @Nullable Norm keyNorm) {}
 
     /** The pass that these steps belong to. */
     Ops<T> ops();

@@ -113,7 +113,8 @@ class SentenceEmbeddingsTest {
         Path model = TinyCheckpoint.QWEN3_EMBEDDING.write(folder);
         try (var tokenizer = new SentenceTokenizer(
                 new PretrainedModel(model).textFiles(),
-                SentenceEncoder.pretrained(model, Quantization.NONE, Backend.cpu(1), 1).maxTokens())) {
+                SentenceEncoder.pretrained(model, Quantization.NONE, Backend.cpu(1), 1)
+                        .maxTokens())) {
             assertThat(tokenizer.encode("a".repeat(5_000))).hasSize(4_096).endsWith('a', 257);
         }
     }

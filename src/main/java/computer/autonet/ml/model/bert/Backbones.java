@@ -65,7 +65,9 @@ public final class Backbones {
         TextBackbone backbone = of(manifest);
         DeviceFootprint layers = footprint(backbone, Quantization.of(manifest), batching);
         // A head may have logits for every token.
-        long logits = (long) Float.BYTES * passTokens(backbone, batching) * manifest.schema().target().probabilities();
+        long logits = (long) Float.BYTES
+                * passTokens(backbone, batching)
+                * manifest.schema().target().probabilities();
         return new DeviceFootprint(
                 layers.weightBytes() + (long) Float.BYTES * manifest.parameterCount(),
                 layers.passBytes() + logits,

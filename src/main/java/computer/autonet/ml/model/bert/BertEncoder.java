@@ -22,7 +22,12 @@ import java.util.stream.IntStream;
 record BertEncoder(EncoderWeights weights) implements EncoderWeights.Holder {
     @Override
     public <T> T states(Ops<T> ops, Function<String, T> adapters, PackedSequences batch) {
-        return states(ops, adapters, batch, new Lookup(weights.table(EncoderShape.TOKEN_TYPE), new int[batch.tokens().length]), false);
+        return states(
+                ops,
+                adapters,
+                batch,
+                new Lookup(weights.table(EncoderShape.TOKEN_TYPE), new int[batch.tokens().length]),
+                false);
     }
 
     /**
@@ -31,16 +36,14 @@ record BertEncoder(EncoderWeights weights) implements EncoderWeights.Holder {
      * @param types the type embedding of each token in the batch
      * @param firstOnly spares the last layer the work for other tokens, except for their keys and values
      */
-    <T> T states(
-            Ops<T> ops,
-            Function<String, T> adapters,
-            PackedSequences batch,
-            Lookup types, boolean firstOnly) {
+    <T> T states(Ops<T> ops, Function<String, T> adapters, PackedSequences batch, Lookup types, boolean firstOnly) {
         TransformerOps<T> steps = ops.transformer();
         EncoderLayers stack = layers();
         var positions = new Lookup(weights.table(EncoderShape.POSITIONS), batch.positions());
         T embeddings = steps.embed(List.of(weights.words(batch.tokens()), types, positions), 1);
-        Optional<T> fused = weights.loraRank() == 0 ? steps.encoder(stack, embeddings, batch.lengths(), firstOnly) : Optional.empty();
+        Optional<T> fused = weights.loraRank() == 0
+                ? steps.encoder(stack, embeddings, batch.lengths(), firstOnly)
+                : Optional.empty();
         if (fused.isPresent()) {
             return fused.get();
         }
@@ -54,21 +57,32 @@ record BertEncoder(EncoderWeights weights) implements EncoderWeights.Holder {
     }
 
     private <T> T layer(
-            Ops<T> ops, Function<String, T> adapters, EncoderLayers stack, int index, PackedSequences batch, T x, boolean narrows) {
+            Ops<T> ops,
+            Function<String, T> adapters,
+            EncoderLayers stack,
+            int index,
+            PackedSequences batch,
+            T x,
+            boolean narrows) {
         String name = EncoderShape.layer(index);
         T wanted = narrows ? Pooling.CLS.apply(ops, x, batch.lengths()) : x;
         List<T> parts = new ArrayList<>();
         if (narrows) {
-            parts.add(ops.selectRows(weights.project(ops, adapters, name, wanted, null, QUERY).get(0), firstRows(batch)));
+            parts.add(ops.selectRows(
+                    weights.project(ops, adapters, name, wanted, null, QUERY).get(0), firstRows(batch)));
             parts.addAll(weights.project(ops, adapters, name, x, null, KEY, VALUE));
         } else {
             parts.addAll(weights.project(ops, adapters, name, x, null, QUERY, KEY, VALUE));
         }
-        T mixed = ops.attention(parts.get(0), parts.get(1), parts.get(2), stack.heads(), batch.lengths(), stack.attentionBias());
+        T mixed = ops.attention(
+                parts.get(0), parts.get(1), parts.get(2), stack.heads(), batch.lengths(), stack.attentionBias());
         TransformerOps<T> steps = ops.transformer();
         EncoderLayers.Layer layer = stack.layers().get(index);
         T attended = steps.projectAddedNormalized(
-                narrows ? Pooling.CLS.apply(ops, mixed, batch.lengths()) : mixed, layer.output(), wanted, layer.attentionNorm());
+                narrows ? Pooling.CLS.apply(ops, mixed, batch.lengths()) : mixed,
+                layer.output(),
+                wanted,
+                layer.attentionNorm());
         T hidden = steps.projectActivated(attended, null, layer.up(), Activation.GELU);
         return steps.projectAddedNormalized(hidden, layer.down(), attended, layer.outputNorm());
     }
@@ -95,7 +109,9 @@ record BertEncoder(EncoderWeights weights) implements EncoderWeights.Holder {
 
     private Norm norm(String block) {
         return new Norm(
-                weights.values(block + ".LayerNorm.weight"), weights.values(block + ".LayerNorm.bias"), weights.shape().epsilon());
+                weights.values(block + ".LayerNorm.weight"),
+                weights.values(block + ".LayerNorm.bias"),
+                weights.shape().epsilon());
     }
 
     /** The number of its sequence for each first token, and -1, which selects zeros, for the others. */
@@ -106,6 +122,4 @@ record BertEncoder(EncoderWeights weights) implements EncoderWeights.Holder {
         }
         return rows;
     }
-
-    
 }

@@ -111,8 +111,10 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
 
     @Override
     public List<float[]> features(Backend backend, EncodedExamples examples) {
-        List<int[]> sequences = sequences(examples, IntStream.range(0, examples.count()).toArray());
-        return encoder.embed(backend, SentenceEncoder.noAdapters(), sequences, true, () -> {}, UnaryOperator.identity());
+        List<int[]> sequences =
+                sequences(examples, IntStream.range(0, examples.count()).toArray());
+        return encoder.embed(
+                backend, SentenceEncoder.noAdapters(), sequences, true, () -> {}, UnaryOperator.identity());
     }
 
     /** The embeddings of some examples of a batch, in that batch's pass. */

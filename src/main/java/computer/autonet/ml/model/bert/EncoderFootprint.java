@@ -33,7 +33,8 @@ final class EncoderFootprint {
                         ? RoundedMatrix.byteSize(tensor.getValue()[0], tensor.getValue()[1])
                         : Safetensors.floatBytes(tensor.getValue()))
                 .summaryStatistics();
-        long widest = Math.max(shape.vocabulary() * (long) shape.width(), tokens * Math.max(shape.width(), shape.intermediate()));
+        long widest = Math.max(
+                shape.vocabulary() * (long) shape.width(), tokens * Math.max(shape.width(), shape.intermediate()));
         return new DeviceFootprint(
                 weights.getSum(),
                 Float.BYTES * tokens * shape.activationsPerToken() * 3 / 2,

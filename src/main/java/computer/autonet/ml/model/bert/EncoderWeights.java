@@ -74,7 +74,8 @@ record EncoderWeights(EncoderShape shape, FrozenWeights frozen, int loraRank, Ma
             return FrozenMatrix.view(
                     names.length * rows,
                     width,
-                    (row, target, offset) -> System.arraycopy(parts[row / rows], row % rows * width, target, offset, width));
+                    (row, target, offset) ->
+                            System.arraycopy(parts[row / rows], row % rows * width, target, offset, width));
         });
     }
 
@@ -98,18 +99,29 @@ record EncoderWeights(EncoderShape shape, FrozenWeights frozen, int loraRank, Ma
             var parts = new FrozenMatrix[(shape.vocabulary() - 1) / rows + 1];
             Arrays.setAll(parts, part -> frozen.view(name + "." + part));
             return FrozenMatrix.view(
-                    shape.vocabulary(), shape.width(), (row, target, offset) -> parts[row / rows].readRow(row % rows, target, offset));
+                    shape.vocabulary(),
+                    shape.width(),
+                    (row, target, offset) -> parts[row / rows].readRow(row % rows, target, offset));
         });
         return new Lookup(words, ids);
     }
 
     /** These projections of a layer's input, which is normalized first if there is a norm. */
-    <T> List<T> project(Ops<T> ops, Function<String, T> adapters, String layer, T x, @Nullable Norm norm, String... modules) {
+    <T> List<T> project(
+            Ops<T> ops, Function<String, T> adapters, String layer, T x, @Nullable Norm norm, String... modules) {
         if (loraRank == 0) {
-            return ops.transformer().projectAll(x, norm, Stream.of(modules).map(module -> linear(layer + module)).toList());
+            return ops.transformer()
+                    .projectAll(
+                            x,
+                            norm,
+                            Stream.of(modules)
+                                    .map(module -> linear(layer + module))
+                                    .toList());
         }
         T input = norm == null ? x : ops.transformer().normalize(x, norm);
-        return Stream.of(modules).map(module -> adapted(ops, adapters, layer, module, input)).toList();
+        return Stream.of(modules)
+                .map(module -> adapted(ops, adapters, layer, module, input))
+                .toList();
     }
 
     /** The order of the operators decides the order in which the gradient of {@code x} is summed, and so its bits. */

@@ -99,14 +99,24 @@ final class ModernBertEncoder implements EncoderWeights.Holder {
     private <T> T layer(Ops<T> ops, Function<String, T> adapters, int index, RotaryAngles angles, int[] lengths, T x) {
         TransformerOps<T> steps = ops.transformer();
         String layer = EncoderShape.layer(index);
-        List<T> parts = weights.project(ops, adapters, layer, x, index == 0 ? null : norm(layer + ATTENTION_NORM), QUERY, KEY, VALUE);
+        List<T> parts = weights.project(
+                ops, adapters, layer, x, index == 0 ? null : norm(layer + ATTENTION_NORM), QUERY, KEY, VALUE);
         var heads = new TransformerOps.Heads(shape.width() / shape.heads(), shape.heads(), shape.heads(), null, null);
         List<T> rotated = steps.positionHeads(parts.get(0), parts.get(1), heads, angles);
         T mixed = ops.attention(
-                rotated.get(0), rotated.get(1), parts.get(2), shape.heads(), lengths, local.includes(index) ? windowMask : null);
+                rotated.get(0),
+                rotated.get(1),
+                parts.get(2),
+                shape.heads(),
+                lengths,
+                local.includes(index) ? windowMask : null);
         T attended = steps.projectAdded(mixed, weights.linear(layer + OUTPUT), x);
         T hidden = steps.projectGated(
-                attended, norm(layer + FEED_FORWARD_NORM), weights.linear(layer + GATE), weights.linear(layer + UP), Activation.GELU);
+                attended,
+                norm(layer + FEED_FORWARD_NORM),
+                weights.linear(layer + GATE),
+                weights.linear(layer + UP),
+                Activation.GELU);
         return steps.projectAdded(hidden, weights.linear(layer + DOWN), attended);
     }
 

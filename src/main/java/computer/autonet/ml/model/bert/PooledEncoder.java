@@ -67,18 +67,21 @@ record PooledEncoder(TextBackbone backbone, TextBackbone.Layers layers, int lora
             UnaryOperator<float[]> finish) {
         int width = backbone.width();
         float[][] embeddings = new float[sequences.size()][];
-        new SequencePasses(backend).run(sequences.stream().mapToInt(ids -> ids.length).toArray(), (own, part) -> {
-            beforePass.run();
-            PackedSequences batch = PackedSequences.of(Arrays.stream(part).mapToObj(sequences::get).toList());
-            float[] rows = own.infer(ops -> values(ops, adapters, batch, scaled));
-            for (int i = 0; i < part.length; i++) {
-                embeddings[part[i]] = finish.apply(Arrays.copyOfRange(rows, i * width, (i + 1) * width));
-            }
-        });
+        new SequencePasses(backend)
+                .run(sequences.stream().mapToInt(ids -> ids.length).toArray(), (own, part) -> {
+                    beforePass.run();
+                    PackedSequences batch = PackedSequences.of(
+                            Arrays.stream(part).mapToObj(sequences::get).toList());
+                    float[] rows = own.infer(ops -> values(ops, adapters, batch, scaled));
+                    for (int i = 0; i < part.length; i++) {
+                        embeddings[part[i]] = finish.apply(Arrays.copyOfRange(rows, i * width, (i + 1) * width));
+                    }
+                });
         return List.of(embeddings);
     }
 
-    private <T> float[] values(Ops<T> ops, Function<String, FloatMatrix> adapters, PackedSequences batch, boolean scaled) {
+    private <T> float[] values(
+            Ops<T> ops, Function<String, FloatMatrix> adapters, PackedSequences batch, boolean scaled) {
         Function<String, T> frozen = adapters.andThen(ops::frozen);
         return ops.values(scaled ? encode(ops, frozen, batch) : pool(ops, frozen, batch));
     }

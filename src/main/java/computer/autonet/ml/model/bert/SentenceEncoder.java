@@ -25,7 +25,8 @@ public final class SentenceEncoder {
     private final Backend backend;
     private final int threads;
 
-    private SentenceEncoder(PooledEncoder encoder, Function<String, FloatMatrix> adapters, Backend backend, int threads) {
+    private SentenceEncoder(
+            PooledEncoder encoder, Function<String, FloatMatrix> adapters, Backend backend, int threads) {
         this.backend = backend;
         this.encoder = encoder;
         this.adapters = adapters;
@@ -74,8 +75,8 @@ public final class SentenceEncoder {
     /** The encoder of a trained text model, including its LoRA adapter; empty for other models. The two share their weights and back end. */
     public static Optional<SentenceEncoder> of(TrainableModel model, float[] parameters, int threads) {
         return model instanceof CpuModel cpu && cpu.network() instanceof BertNetwork bert
-                ? Optional.of(
-                        new SentenceEncoder(bert.encoder(), bert.layout().bind(slot -> slot.read(parameters)), cpu.backend(), threads))
+                ? Optional.of(new SentenceEncoder(
+                        bert.encoder(), bert.layout().bind(slot -> slot.read(parameters)), cpu.backend(), threads))
                 : Optional.empty();
     }
 
@@ -109,7 +110,13 @@ public final class SentenceEncoder {
 
     /** Unless {@code normalized}, the vectors keep the lengths that the pooling gives. */
     public List<float[]> embed(List<int[]> sequences, boolean normalized, Runnable beforeBatch) {
-        return encoder.embed(backend, adapters, sequences, normalized, beforeBatch, vector -> normalized ? normalize(vector) : vector);
+        return encoder.embed(
+                backend,
+                adapters,
+                sequences,
+                normalized,
+                beforeBatch,
+                vector -> normalized ? normalize(vector) : vector);
     }
 
     /** Scales a vector to length 1, in place. */

@@ -29,7 +29,8 @@ record SequencePasses(Backend backend) {
             return;
         }
         List<int[]> parts = split(longestFirst(lengths), lengths);
-        new ParallelLoop(DEVICE_LANES).runEach(parts.size(), Long.MAX_VALUE, part -> pass.run(backend, parts.get(part)));
+        new ParallelLoop(DEVICE_LANES)
+                .runEach(parts.size(), Long.MAX_VALUE, part -> pass.run(backend, parts.get(part)));
     }
 
     /**
@@ -41,13 +42,18 @@ record SequencePasses(Backend backend) {
         if (shares.isEmpty()) {
             split(IntStream.range(0, lengths.length).toArray(), lengths).forEach(part -> pass.run(backend, part));
         } else {
-            new ParallelLoop(threads).runEach(threads, Long.MAX_VALUE, share -> split(shares.get().get(share), lengths)
-                    .forEach(part -> pass.run(Backend.cpu(1), part)));
+            new ParallelLoop(threads)
+                    .runEach(
+                            threads,
+                            Long.MAX_VALUE,
+                            share -> split(shares.get().get(share), lengths)
+                                    .forEach(part -> pass.run(Backend.cpu(1), part)));
         }
     }
 
     private List<int[]> split(int[] sequences, int[] lengths) {
-        return NeuralNetwork.split(sequences, i -> lengths[i], backend.batching().encoderTokens());
+        return NeuralNetwork.split(
+                sequences, i -> lengths[i], backend.batching().encoderTokens());
     }
 
     private static int[] longestFirst(int[] lengths) {
@@ -69,7 +75,8 @@ record SequencePasses(Backend backend) {
         int[] loads = new int[threads];
         int[] owners = new int[lengths.length];
         for (int i : longestFirst(lengths)) {
-            owners[i] = IntStream.range(0, threads).reduce(0, (least, thread) -> loads[thread] < loads[least] ? thread : least);
+            owners[i] = IntStream.range(0, threads)
+                    .reduce(0, (least, thread) -> loads[thread] < loads[least] ? thread : least);
             loads[owners[i]] += lengths[i];
         }
         // The busiest thread may have an eighth more than the mean.

@@ -104,8 +104,10 @@ public final class TextHeadModel {
         var results = new AtomicReferenceArray<R>(inputs.size());
         new SequencePasses(backend).run(lengths, (own, part) -> {
             beforeBatch.run();
-            List<TokenRows.Input> texts = Arrays.stream(part).mapToObj(inputs::get).toList();
-            PackedSequences batch = PackedSequences.of(texts.stream().map(TokenRows.Input::ids).toList());
+            List<TokenRows.Input> texts =
+                    Arrays.stream(part).mapToObj(inputs::get).toList();
+            PackedSequences batch =
+                    PackedSequences.of(texts.stream().map(TokenRows.Input::ids).toList());
             List<float[]> rows = DeclaredHead.predictions(objective, own.infer(ops -> logits(ops, texts, batch)));
             int start = 0;
             for (int input : part) {
@@ -130,7 +132,8 @@ public final class TextHeadModel {
         return new Lookup(
                 bert.weights().table(EncoderShape.TOKEN_TYPE, SECOND_TYPE),
                 inputs.stream()
-                        .flatMapToInt(input -> IntStream.range(0, input.ids().length).map(token -> token < input.firstSegment() ? 0 : 1))
+                        .flatMapToInt(input -> IntStream.range(0, input.ids().length)
+                                .map(token -> token < input.firstSegment() ? 0 : 1))
                         .toArray());
     }
 }

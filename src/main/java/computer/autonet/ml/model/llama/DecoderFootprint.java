@@ -61,7 +61,8 @@ final class DecoderFootprint {
         long rows = (long) batching.promptTokens() + batching.sequences();
         DeviceFootprint layers = ofStates(shape, weightBytes, rows);
         long logits = Float.BYTES * rows * shape.vocabulary();
-        long pages = KeyValueCache.pagesFor(DecoderMemory.MIN_CACHED_TOKENS) * pages(shape).pageBytes();
+        long pages = KeyValueCache.pagesFor(DecoderMemory.MIN_CACHED_TOKENS)
+                * pages(shape).pageBytes();
         return new DeviceFootprint(
                 weightBytes + (long) Float.BYTES * parameters,
                 layers.passBytes() + logits + pages,
@@ -70,10 +71,14 @@ final class DecoderFootprint {
 
     /** For the layers in a pass without gradients, which holds one layer's tensors and their rounded forms. Any module may have an adapter. */
     static DeviceFootprint ofStates(DecoderShape shape, long weightBytes, long rows) {
-        var outputs = shape.tensors().projections().stream().mapToLong(Projection::outputs).summaryStatistics();
+        var outputs = shape.tensors().projections().stream()
+                .mapToLong(Projection::outputs)
+                .summaryStatistics();
         long perToken = 4 * outputs.getSum() + OUTER_TENSORS * (long) shape.width() + 3L * shape.intermediate();
         // No format has more bits for a value than twice the average.
-        var sizes = shape.tensors().shapes().values().stream().mapToLong(DecoderBlobs::size).summaryStatistics();
+        var sizes = shape.tensors().shapes().values().stream()
+                .mapToLong(DecoderBlobs::size)
+                .summaryStatistics();
         long largestWeight = (long) (sizes.getMax() * Math.min(Float.BYTES, 2.0 * weightBytes / sizes.getSum()));
         return new DeviceFootprint(
                 weightBytes,

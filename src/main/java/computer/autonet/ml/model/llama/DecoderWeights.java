@@ -112,7 +112,8 @@ final class DecoderWeights {
 
     /** The memory that the tensors take. */
     long bytes() {
-        long floats = vectors.values().stream().mapToLong(vector -> vector.length).sum();
+        long floats =
+                vectors.values().stream().mapToLong(vector -> vector.length).sum();
         return Float.BYTES * floats
                 + matrices.values().stream()
                         .mapToLong(matrix -> matrix.format() == FrozenMatrix.Format.FLOAT

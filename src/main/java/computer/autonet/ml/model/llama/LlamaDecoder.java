@@ -40,7 +40,11 @@ public final class LlamaDecoder implements AutoCloseable {
         this.pages = model.backend()
                 .openPages(
                         DecoderFootprint.pages(model.shape()),
-                        DecoderFootprint.ofGeneration(model.shape(), model.frozen().bytes(), parameters.length, model.backend().batching()));
+                        DecoderFootprint.ofGeneration(
+                                model.shape(),
+                                model.frozen().bytes(),
+                                parameters.length,
+                                model.backend().batching()));
     }
 
     /** What generation with a manifest's model needs on a device (KERNEL-15). */
@@ -133,14 +137,16 @@ public final class LlamaDecoder implements AutoCloseable {
         return results;
     }
 
-    private <T> List<NextToken> pass(Ops<T> ops, CacheStep step, int[] tokens, int[] positions, int[] wanted, boolean[] greedy) {
+    private <T> List<NextToken> pass(
+            Ops<T> ops, CacheStep step, int[] tokens, int[] positions, int[] wanted, boolean[] greedy) {
         TransformerOps<T> steps = ops.transformer();
         return model.pass(ops, adapters.andThen(ops::frozen))
                 .logits(
                         tokens,
                         positions,
                         wanted,
-                        (layer, window, queries, keys, values) -> steps.cachedAttention(step, layer, window, queries, keys, values))
+                        (layer, window, queries, keys, values) ->
+                                steps.cachedAttention(step, layer, window, queries, keys, values))
                 .map(logits -> steps.nextTokens(logits, greedy))
                 .orElse(List.of());
     }
@@ -172,7 +178,10 @@ public final class LlamaDecoder implements AutoCloseable {
 
         /** Appends at least one token, and returns the logits of the next. */
         public float[] append(int... tokens) {
-            NextToken row = LlamaDecoder.this.append(List.of(new Input(this, tokens, 1, false))).get(0).get(0);
+            NextToken row = LlamaDecoder.this
+                    .append(List.of(new Input(this, tokens, 1, false)))
+                    .get(0)
+                    .get(0);
             return ((NextToken.Logits) row).values();
         }
 

@@ -65,7 +65,8 @@ final class LlamaPass<T> {
         }
         T states = finish(last, ops.selectRows(x, wanted), ops.selectRows(mixed, wanted));
         var head = new Linear(frozen.matrix(names.head()), null);
-        return Optional.of(steps.projectAll(states, norm(names.finalNorm()), List.of(head)).get(0));
+        return Optional.of(
+                steps.projectAll(states, norm(names.finalNorm()), List.of(head)).get(0));
     }
 
     /** The loss of each scored token. The first {@code recomputedLayers} keep only their input for the backward pass. */
@@ -114,7 +115,9 @@ final class LlamaPass<T> {
                 int layer = i;
                 x = steps.layer(
                         x,
-                        input -> layer < recomputedLayers ? decoder.recomputed(() -> apply(layer, input)) : apply(layer, input));
+                        input -> layer < recomputedLayers
+                                ? decoder.recomputed(() -> apply(layer, input))
+                                : apply(layer, input));
             }
             return x;
         }
@@ -126,7 +129,10 @@ final class LlamaPass<T> {
         T attend(int layer, T x) {
             Norm norm = norm(names.attentionNorm(layer));
             if (gpt2) {
-                T fused = ops.reshape(projectAll(layer, x, norm, DecoderTensors.GPT2_QUERY_KEY_VALUE).get(0), shape.width());
+                T fused = ops.reshape(
+                        projectAll(layer, x, norm, DecoderTensors.GPT2_QUERY_KEY_VALUE)
+                                .get(0),
+                        shape.width());
                 IntFunction<T> third = part -> ops.selectRows(
                         fused,
                         IntStream.range(0, rows).map(row -> 3 * row + part).toArray());
@@ -141,7 +147,10 @@ final class LlamaPass<T> {
                     normalized ? norm(names.layer(layer) + DecoderTensors.QUERY_NORM) : null,
                     normalized ? norm(names.layer(layer) + DecoderTensors.KEY_NORM) : null);
             List<T> positioned = steps.positionHeads(
-                    parts.get(0), parts.get(1), heads, angles != null && shape.rotates(layer) ? angles.apply(layer) : null);
+                    parts.get(0),
+                    parts.get(1),
+                    heads,
+                    angles != null && shape.rotates(layer) ? angles.apply(layer) : null);
             return attention.apply(layer, shape.window(layer), positioned.get(0), positioned.get(1), parts.get(2));
         }
     }
@@ -167,7 +176,8 @@ final class LlamaPass<T> {
         Norm norm = norm(names.feedForwardNorm(layer));
         if (gpt2) {
             return lora.adapts(DecoderTensors.GPT2_UP)
-                    ? decoder.tanhGelu(projectAll(layer, x, norm, DecoderTensors.GPT2_UP).get(0))
+                    ? decoder.tanhGelu(
+                            projectAll(layer, x, norm, DecoderTensors.GPT2_UP).get(0))
                     : steps.projectActivated(x, norm, linear(layer, DecoderTensors.GPT2_UP), Activation.TANH_GELU);
         }
         Activation activation = gemma ? Activation.TANH_GELU : Activation.SILU;
@@ -175,12 +185,16 @@ final class LlamaPass<T> {
             List<T> both = projectAll(layer, x, norm, DecoderTensors.GATE, DecoderTensors.UP);
             return activation.gate(ops, both.get(0), both.get(1));
         }
-        return steps.projectGated(x, norm, linear(layer, DecoderTensors.GATE), linear(layer, DecoderTensors.UP), activation);
+        return steps.projectGated(
+                x, norm, linear(layer, DecoderTensors.GATE), linear(layer, DecoderTensors.UP), activation);
     }
 
     private List<T> projectAll(int layer, T x, Norm norm, String... modules) {
         if (Stream.of(modules).noneMatch(lora::adapts)) {
-            return steps.projectAll(x, norm, Stream.of(modules).map(module -> linear(layer, module)).toList());
+            return steps.projectAll(
+                    x,
+                    norm,
+                    Stream.of(modules).map(module -> linear(layer, module)).toList());
         }
         T input = steps.normalize(x, norm);
         return Stream.of(modules).map(module -> project(layer, module, input)).toList();

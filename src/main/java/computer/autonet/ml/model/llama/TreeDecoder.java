@@ -67,9 +67,11 @@ public final class TreeDecoder {
          * @param wanted ascending indices into {@code tokens}; the result has a row for the successor of each
          */
         public TokenDistributions extend(int[] parents, int[] tokens, int[] wanted) {
-            return new TokenDistributions(ops, model.pass(ops, adapters)
-                    .logits(tokens, attention.extend(parents), wanted, attention::attend)
-                    .orElseThrow());
+            return new TokenDistributions(
+                    ops,
+                    model.pass(ops, adapters)
+                            .logits(tokens, attention.extend(parents), wanted, attention::attend)
+                            .orElseThrow());
         }
 
         /** Adds the gradient of the losses that were set on this pass's distributions to {@code sum}. Ends the pass. */

@@ -147,7 +147,8 @@ final class VisionNetwork implements NeuralNetwork, FrozenEncoder {
 
     @Override
     public List<float[]> features(Backend backend, EncodedExamples examples) {
-        return backend.infer(ops -> features(ops, examples, IntStream.range(0, examples.count()).toArray()));
+        return backend.infer(ops ->
+                features(ops, examples, IntStream.range(0, examples.count()).toArray()));
     }
 
     List<float[]> features(Ops<?> ops, EncodedExamples examples, int[] indices) {

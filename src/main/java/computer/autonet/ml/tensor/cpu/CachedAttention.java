@@ -61,7 +61,12 @@ public final class CachedAttention {
         for (Span span : step.spans()) {
             for (int i = 0; i < span.tokens(); i++) {
                 int position = span.firstPosition() + i;
-                pages.store(HeapPages.page(span, layer, position), position, keys, values, (span.firstRow() + i) * (keys.length / rows));
+                pages.store(
+                        HeapPages.page(span, layer, position),
+                        position,
+                        keys,
+                        values,
+                        (span.firstRow() + i) * (keys.length / rows));
             }
             int count = span.tokens() * group;
             for (int head = 0; head < pages.heads; head++) {

@@ -21,7 +21,11 @@ record CpuDecoderOps(Tape tape) implements DecoderOps<CpuTensor> {
             return constant(new RoundedLinear(new Linear(weight, bias), rounded).apply(tape, x.matrix()));
         }
         if (weight.storage() instanceof FrozenMatrix.PlainRows) {
-            return LinearOp.apply(tape, x, constant(weight.dense()), bias == null ? null : constant(new FloatMatrix(1, bias.length, bias)));
+            return LinearOp.apply(
+                    tape,
+                    x,
+                    constant(weight.dense()),
+                    bias == null ? null : constant(new FloatMatrix(1, bias.length, bias)));
         }
         FloatMatrix y = FloatMatrix.zeros(x.rows(), weight.rows());
         for (int i = 0; bias != null && i < x.rows(); i++) {

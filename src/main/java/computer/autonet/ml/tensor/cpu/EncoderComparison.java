@@ -77,7 +77,9 @@ final class EncoderComparison {
 
     private Linear linear(int outputs, int inputs) {
         FloatMatrix weight = uniform(outputs, inputs, 3 / Math.sqrt(inputs));
-        return new Linear(trial.rounded ? FrozenMatrix.rounded(weight) : FrozenMatrix.of(weight), uniform(1, outputs, 1).values());
+        return new Linear(
+                trial.rounded ? FrozenMatrix.rounded(weight) : FrozenMatrix.of(weight),
+                uniform(1, outputs, 1).values());
     }
 
     private Norm norm() {
@@ -95,7 +97,8 @@ final class EncoderComparison {
         CpuTensor x = steps.normalize(ops.constant(embeddings), stack.embeddingNorm());
         for (Layer layer : stack.layers()) {
             List<CpuTensor> parts = steps.projectAll(x, null, List.of(layer.query(), layer.key(), layer.value()));
-            CpuTensor mixed = ops.attention(parts.get(0), parts.get(1), parts.get(2), trial.heads, trial.lengths, stack.attentionBias());
+            CpuTensor mixed = ops.attention(
+                    parts.get(0), parts.get(1), parts.get(2), trial.heads, trial.lengths, stack.attentionBias());
             x = steps.projectAddedNormalized(mixed, layer.output(), x, layer.attentionNorm());
             CpuTensor hidden = steps.projectActivated(x, null, layer.up(), Activation.GELU);
             x = steps.projectAddedNormalized(hidden, layer.down(), x, layer.outputNorm());

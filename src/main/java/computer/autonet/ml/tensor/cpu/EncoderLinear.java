@@ -5,7 +5,6 @@ import computer.autonet.ml.tensor.Linear;
 import computer.autonet.ml.tensor.kernel.Gemm;
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.ml.tensor.quantized.RoundedMatrix;
-import java.nio.ByteBuffer;
 import java.util.Objects;
 
 /** A frozen linear layer of an {@link EncoderPass}, in float32 or {@linkplain RoundedLinear at 8 bits}. Thread-safe. */
@@ -43,13 +42,11 @@ abstract sealed class EncoderLinear permits EncoderLinear.Exact, RoundedLinear {
         }
         long size = (long) Float.BYTES * layer.outputs() * layer.inputs();
         return plain.stored()
-                .filter(bytes -> bytes.hasArray() && start(bytes) % Float.BYTES == 0 && bytes.remaining() == size)
-                .map(bytes -> new Exact(layer, bytes.array(), start(bytes) / Float.BYTES))
+                .filter(bytes -> bytes.hasArray()
+                        && (bytes.arrayOffset() + bytes.position()) % Float.BYTES == 0
+                        && bytes.remaining() == size)
+                .map(bytes -> new Exact(layer, bytes.array(), (bytes.arrayOffset() + bytes.position()) / Float.BYTES))
                 .orElseGet(() -> new Exact(layer, layer.weight().dense().values(), 0));
-    }
-
-    private static int start(ByteBuffer bytes) {
-        return bytes.arrayOffset() + bytes.position();
     }
 
     /** The address of a block in the form that {@link #project} reads. {@code scratch} has room for its rounded form. */

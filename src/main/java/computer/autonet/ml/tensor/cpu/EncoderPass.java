@@ -82,7 +82,8 @@ final class EncoderPass implements AutoCloseable {
     }
 
     /** The states of all tokens, or of the first of each sequence. It may overwrite the embeddings. */
-    static FloatMatrix states(EncoderLayers stack, FloatMatrix embeddings, int[] lengths, boolean firstOnly, ParallelLoop loop) {
+    static FloatMatrix states(
+            EncoderLayers stack, FloatMatrix embeddings, int[] lengths, boolean firstOnly, ParallelLoop loop) {
         stack.requireInput(embeddings, lengths);
         try (var pass = new EncoderPass(stack, lengths, loop)) {
             return pass.states(embeddings, firstOnly);
@@ -164,15 +165,19 @@ final class EncoderPass implements AutoCloseable {
 
     /** A residual branch, the hidden units, and a rounded form of either. */
     private int scratchLines(Layer layer) {
-        return width + layer.up().outputs() + RoundedLinear.lines(Math.max(width, layer.up().outputs()));
+        return width
+                + layer.up().outputs()
+                + RoundedLinear.lines(Math.max(width, layer.up().outputs()));
     }
 
     private void project(Layer layer, int block, int count, BlockMemory scratch, ParallelLoop inner) {
         EncoderLinear query = EncoderLinear.of(layer.query());
         long x = query.prepare(count, memory.line(stateLine(block)), scratch.line(0));
         query.project(count, x, Target.block(memory.line(queryLine(block))), inner);
-        EncoderLinear.of(layer.key()).project(count, x, new Target(keys(0, block * BLOCK_TOKENS), keyStride, false), inner);
-        EncoderLinear.of(layer.value()).project(count, x, new Target(values(0, block * BLOCK_TOKENS), keyStride, false), inner);
+        EncoderLinear.of(layer.key())
+                .project(count, x, new Target(keys(0, block * BLOCK_TOKENS), keyStride, false), inner);
+        EncoderLinear.of(layer.value())
+                .project(count, x, new Target(values(0, block * BLOCK_TOKENS), keyStride, false), inner);
     }
 
     private void attend(int block, int count, boolean firstOnly, ParallelLoop inner) {
@@ -228,7 +233,13 @@ final class EncoderPass implements AutoCloseable {
 
     private void normalize(Norm norm, int block, int count, long branch) {
         EncoderCalls.normalize(
-                count, width, branch, norm.gain(), Objects.requireNonNull(norm.bias()), norm.epsilon(), memory.line(stateLine(block)));
+                count,
+                width,
+                branch,
+                norm.gain(),
+                Objects.requireNonNull(norm.bias()),
+                norm.epsilon(),
+                memory.line(stateLine(block)));
     }
 
     /** Finishes a layer for the first token of each sequence, which it moves to the first blocks. Returns a matrix for their states. */

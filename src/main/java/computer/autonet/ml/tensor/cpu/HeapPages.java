@@ -54,7 +54,11 @@ public final class HeapPages implements PageStore {
 
     /** The heap that a page takes. */
     public static long pageBytes(Shape shape) {
-        return (long) Float.BYTES * shape.layers() * shape.heads() * (shape.headSize() + padded(shape.headSize())) * PAGE_TOKENS;
+        return (long) Float.BYTES
+                * shape.layers()
+                * shape.heads()
+                * (shape.headSize() + padded(shape.headSize()))
+                * PAGE_TOKENS;
     }
 
     @Override

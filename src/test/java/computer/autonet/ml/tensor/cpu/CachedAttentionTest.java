@@ -52,7 +52,8 @@ class CachedAttentionTest {
             var cache = cache(HEADS, headSize);
             int from = 0;
             for (int to : new int[] {1, 4, 38, 39, 66, TOKENS}) {
-                var attention = new CachedAttention(CacheStep.extend(List.of(cache), to - from), kernels, new ParallelLoop(2));
+                var attention =
+                        new CachedAttention(CacheStep.extend(List.of(cache), to - from), kernels, new ParallelLoop(2));
                 assertThat(attention
                                 .attend(
                                         0,

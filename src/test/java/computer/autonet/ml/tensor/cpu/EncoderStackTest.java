@@ -108,6 +108,8 @@ class EncoderStackTest {
     }
 
     private static float[] apply(Linear layer, CpuOps ops, FloatMatrix x) {
-        return ops.decoder().project(ops.constant(x), layer.weight(), layer.bias()).values();
+        return ops.decoder()
+                .project(ops.constant(x), layer.weight(), layer.bias())
+                .values();
     }
 }
