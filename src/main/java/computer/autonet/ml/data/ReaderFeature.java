@@ -73,7 +73,11 @@ public enum ReaderFeature {
     /** Refuses questions that need a column which the model would not see. */
     COMPLETE_QUESTIONS(SIXTH),
     /** Counts each column's missing values for the model's statistics. */
-    GAP_STATISTICS(SIXTH);
+    GAP_STATISTICS(SIXTH),
+    /** Reads 1 and 0, t and f, or yes and no as the truth values that a column spells otherwise. */
+    TRUTH_SPELLINGS(SIXTH),
+    /** Reads tags that each have their own brackets (DATA-40). */
+    BRACKETED_TAGS(SIXTH);
 
     final ReaderRevision since;
 

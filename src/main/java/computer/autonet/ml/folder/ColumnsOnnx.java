@@ -1,5 +1,8 @@
 package computer.autonet.ml.folder;
 
+import java.util.TreeMap;
+import computer.autonet.ml.data.column.TruthValues;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.column.CategoryMatcher;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ValueAdjustment;
@@ -193,6 +196,12 @@ public final class ColumnsOnnx {
                         .map(codes::get)
                         .ifPresent(code -> codes.putIfAbsent(spelling, code));
             });
+        }
+        if (preprocessing.revision().has(ReaderFeature.TRUTH_SPELLINGS)) {
+            new TreeMap<>(TruthValues.among(known)).forEach((truth, value) -> TruthValues.spellings(truth).stream()
+                    .flatMap(word -> spellings(word, DecimalMark.POINT))
+                    .filter(spelling -> TruthValues.of(spelling, CellType.UNTYPED).isPresent())
+                    .forEach(spelling -> codes.putIfAbsent(spelling, known.indexOf(value))));
         }
         return graph.lookUp(column, codes, known.size());
     }

@@ -241,6 +241,12 @@ public final class CellInterpreter {
             }
             return value;
         }
+        if (revision.has(ReaderFeature.TRUTH_SPELLINGS)
+                && mayBeZerosAndOnes()
+                && TruthValues.isUnmistakable(cell, row.type(index))) {
+            notes.add("a truth value, read as 1 or 0", row);
+            return TruthValues.of(cell, row.type(index)).orElseThrow() ? 1 : 0;
+        }
         if (isMissingWord(cell) || (format.hasRemarks() && number.isEmpty())) {
             return missing(row);
         }
@@ -260,6 +266,10 @@ public final class CellInterpreter {
         return number.unit().equals("%") && learnedPoints()
                 ? new Quantity(number.digits(), 0, "%", number.bound(), false)
                 : number;
+    }
+
+    private boolean mayBeZerosAndOnes() {
+        return plainColumn && usualSize.isPresent() && usualSize.getAsDouble() <= MAX_FRACTION;
     }
 
     private boolean learnedPoints() {

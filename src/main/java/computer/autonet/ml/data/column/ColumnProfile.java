@@ -389,4 +389,8 @@ public final class ColumnProfile {
     private static boolean isMost(long part, long whole) {
         return part * 10 >= whole * 9;
     }
+
+    ReaderRevision revision() {
+        return revision;
+    }
 }

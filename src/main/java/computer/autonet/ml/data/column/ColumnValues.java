@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.column;
 
+import java.util.Optional;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.DecimalMark;
@@ -25,6 +27,9 @@ public final class ColumnValues {
     private final SortedMap<String, Occurrence> byKey = new TreeMap<>();
     private final List<Occurrence> markers;
 
+    /** Whether all values are truth values, as in files of several tools that were joined. */
+    private final boolean truths;
+
     /**
      * Merges equal values, and decides whether cells such as {@code NA} are values too.
      *
@@ -34,6 +39,9 @@ public final class ColumnValues {
     public ColumnValues(ColumnProfile column, DecimalMark mark, Predicate<String> meansMissing, boolean keepMarkers) {
         this.column = column;
         this.mark = mark;
+        truths = column.revision().has(ReaderFeature.TRUTH_SPELLINGS)
+                && column.spellings().stream().allMatch(each -> TruthValues.of(each.value(), each.type()).isPresent())
+                && column.spellings().stream().anyMatch(each -> TruthValues.isUnmistakable(each.value(), each.type()));
         boolean words = column.texts().count() > 0
                 && !column.overflowed()
                 && !column.looksNumeric()
@@ -65,8 +73,8 @@ public final class ColumnValues {
     }
 
     private void add(Occurrence each) {
-        String key = CategoryMatcher.key(each.value(), each.type(), mark);
-        String spelling = each.type().isNumber() ? mark.spell(key) : each.value();
+        String key = key(each.value(), each.type());
+        String spelling = each.type().isNumber() ? mark.spell(CategoryMatcher.key(each.value(), each.type(), mark)) : each.value();
         Occurrence equal = byKey.get(key);
         // The typed strings "3.1" and "3.10" are two values.
         boolean separate = equal != null && equal.type() == CellType.STRING && each.type() == CellType.STRING;
@@ -90,7 +98,12 @@ public final class ColumnValues {
 
     /** The spelling by which a value is sorted. */
     public String key(String value) {
-        return CategoryMatcher.key(value, CellType.UNTYPED, mark);
+        return key(value, CellType.UNTYPED);
+    }
+
+    private String key(String value, CellType type) {
+        Optional<Boolean> truth = truths ? TruthValues.of(value, type) : Optional.empty();
+        return truth.map(String::valueOf).orElseGet(() -> CategoryMatcher.key(value, type, mark));
     }
 
     /** The values that would be missing in another column. */

@@ -34,9 +34,9 @@ public record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUs
         boolean recognises = !declared && options.revision().has(ReaderFeature.LABEL_RECOGNITION);
         if (column.profile.texts().count() > 0) {
             if (recognises) {
-                advice.requireNoLists(values.byFrequency());
+                advice.requireNoLists(values.byFrequency(), options.revision());
             } else {
-                advice.aboutLists(values.byFrequency());
+                advice.aboutLists(values.byFrequency(), options.revision());
             }
         }
         if (values.cardinality() > 1) {

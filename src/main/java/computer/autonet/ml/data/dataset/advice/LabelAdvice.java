@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.dataset.advice;
 
+import computer.autonet.ml.data.FileOptions;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
@@ -37,8 +39,8 @@ public record LabelAdvice(String place, Consumer<String> progress) {
     }
 
     /** Throws {@link TagsFound} if the values are lists. */
-    public void requireNoLists(List<Occurrence> values) {
-        if (exampleList(values).isPresent()) {
+    public void requireNoLists(List<Occurrence> values, ReaderRevision revision) {
+        if (exampleList(values, revision).isPresent()) {
             progress.accept(
                     "note: " + place
                             + ": the label holds lists, so their tags are learned one by one; --task classification makes each list a class");
@@ -62,8 +64,8 @@ public record LabelAdvice(String place, Consumer<String> progress) {
         return true;
     }
 
-    public void aboutLists(List<Occurrence> values) {
-        exampleList(values).ifPresent(list -> warnOfLists(list, "add --task tags to learn them one by one"));
+    public void aboutLists(List<Occurrence> values, ReaderRevision revision) {
+        exampleList(values, revision).ifPresent(list -> warnOfLists(list, "add --task tags to learn them one by one"));
     }
 
     public void aboutClasses(String column, List<Occurrence> values) {
@@ -87,7 +89,7 @@ public record LabelAdvice(String place, Consumer<String> progress) {
         if (target instanceof Preprocessing.ClassTarget classes) {
             exampleList(classes.labels().stream()
                             .map(name -> new Occurrence(name, CellType.STRING, 0, 1))
-                            .toList())
+                            .toList(), FileOptions.DEFAULTS.revision())
                     .ifPresent(list -> warnOfLists(list, "a study cannot learn tags, so consider one study for each"));
             if (looksCounted(classes.column(), occurrences(classes.labels(), labels))) {
                 warnOfCount("a study has no loss for counts, so consider leaving out classes for a plain regression");
@@ -144,8 +146,8 @@ public record LabelAdvice(String place, Consumer<String> progress) {
     }
 
     /** Tags recur in different company and positions, unlike the parts of {@code Portland, OR}. */
-    private static Optional<String> exampleList(List<Occurrence> values) {
-        var syntax = new TagSyntax();
+    private static Optional<String> exampleList(List<Occurrence> values, ReaderRevision revision) {
+        var syntax = new TagSyntax(revision);
         values.stream()
                 .filter(each -> !isNumber(each.value()))
                 .forEach(each -> syntax.notice(each.value(), each.count()));

@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset.encode;
 
+import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.column.CategoryHash;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.ClassTarget;
@@ -16,6 +17,8 @@ import java.util.function.ToDoubleFunction;
 
 /** Reads the cells of one file as a model's training data was read. */
 public sealed interface CellReaders permits FormattedCells, LegacyCells {
+    TableFile table();
+
     /** Gives a number minus the column's offset, or a date in seconds; NaN if it is missing. */
     ToDoubleFunction<TableRow> numbers(int index, NumericColumn column, ColumnNotes notes);
 
@@ -41,7 +44,7 @@ public sealed interface CellReaders permits FormattedCells, LegacyCells {
     /** Gives the {@link RawExample#label}. */
     default Function<TableRow, String> labels(int index, TargetEncoding target, ColumnNotes notes) {
         if (target instanceof Preprocessing.TagTarget tags) {
-            return TagColumn.reader(index, tags, notes);
+            return TagColumn.reader(index, tags, table().revision(), notes);
         }
         if (target instanceof NumberTarget number) {
             ToDoubleFunction<TableRow> values = numbers(index, number.asColumn(), notes);

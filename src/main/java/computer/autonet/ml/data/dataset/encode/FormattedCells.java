@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.dataset.encode;
 
+import computer.autonet.ml.data.column.TruthValues;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.column.CategoryMatcher;
 import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.ColumnFormat;
@@ -88,13 +90,15 @@ public record FormattedCells(TableFile table, Map<Integer, ColumnFormat> learned
                 known,
                 learned.getOrDefault(index, ColumnFormat.PLAIN).mark(),
                 found.getOrDefault(index, ColumnFormat.PLAIN).mark());
+        Map<Boolean, String> truths =
+                table.revision().has(ReaderFeature.TRUTH_SPELLINGS) ? TruthValues.among(known) : Map.of();
         return row -> {
             String cell = row.cell(index);
             Optional<String> equal = matcher.equalTo(cell, row.type(index));
             if (equal.isPresent() || Cells.isMissing(cell)) {
                 return equal.orElse("");
             }
-            Optional<String> similar = matcher.similarTo(cell);
+            Optional<String> similar = matcher.similarTo(cell).or(() -> truths.isEmpty() ? Optional.empty() : TruthValues.of(cell, row.type(index)).map(truths::get));
             similar.ifPresent(value -> notes.add("matched to the model's spelling", row));
             return similar.orElse(cell);
         };

@@ -82,6 +82,11 @@ final class LegacyCells implements CellReaders {
                 .toList();
     }
 
+    @Override
+    public TableFile table() {
+        return table;
+    }
+
     private DecimalMark mark(int index) {
         if (table.isRowByRow()) {
             return options.decimal().orElse(DecimalMark.POINT);

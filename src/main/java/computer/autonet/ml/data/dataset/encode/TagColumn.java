@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset.encode;
 
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.ReaderFeature;
@@ -58,7 +59,7 @@ public final class TagColumn {
     }
 
     public InferredLabel infer(ReadOptions options, Consumer<String> progress) {
-        var syntax = new TagSyntax();
+        var syntax = new TagSyntax(table.revision());
         var vectors = new TagVectors();
         table.forEach("measuring", row -> {
             syntax.notice(row.cell(index), 1);
@@ -162,7 +163,8 @@ public final class TagColumn {
     }
 
     /** Gives a row's known tags as {@link TagSets#split} reads them; empty if it has no label, or only unknown tags. */
-    static Function<TableRow, String> reader(int index, TagTarget target, ColumnNotes notes) {
+    static Function<TableRow, String> reader(int index, TagTarget target, ReaderRevision revision, ColumnNotes notes) {
+        var syntax = new TagSyntax(revision);
         Map<String, Integer> known =
                 Preprocessing.indexOf(target.tags().stream().map(TagSyntax::key).toList());
         return row -> {
@@ -182,7 +184,7 @@ public final class TagColumn {
             }
             List<String> keys = ones.orElseGet(() -> TagSyntax.split(row.cell(index), target.separator())).stream()
                     .map(TagSyntax::key)
-                    .flatMap(key -> known.containsKey(key) ? Stream.of(key) : splitOtherwise(key))
+                    .flatMap(key -> known.containsKey(key) ? Stream.of(key) : syntax.splitOtherwise(key).stream())
                     .toList();
             if (!known.keySet().containsAll(keys)) {
                 notes.add("a tag unknown to the model is left out, also from the score", row);
@@ -195,15 +197,5 @@ public final class TagColumn {
                     .collect(Collectors.joining(TagSets.SEPARATOR));
             return keys.isEmpty() ? TagSets.NONE : tags;
         };
-    }
-
-    /** New data may have another separator than the training table. */
-    private static Stream<String> splitOtherwise(String key) {
-        return TagSyntax.SEPARATORS.stream()
-                .filter(key::contains)
-                .findFirst()
-                .map(separator -> TagSyntax.split(key, separator))
-                .orElseGet(() -> List.of(key))
-                .stream();
     }
 }

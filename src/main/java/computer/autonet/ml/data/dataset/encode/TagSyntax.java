@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.dataset.encode;
 
+import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.port.training.TagSets;
 import java.util.Arrays;
@@ -12,10 +14,13 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Splits a cell into tags: a list as JSON, Python, NumPy, R or PostgreSQL writes it, or names with a separator (DATA-40). */
+/** Splits a cell into tags: a list as JSON, Python, NumPy, R or PostgreSQL writes it, names with a separator, or names that each have brackets (DATA-40). */
 public final class TagSyntax {
     /** An earlier one is less likely to be part of a name. */
-    static final List<String> SEPARATORS = List.of(TagSets.SEPARATOR, "|", "\n", "；", ",", "，", "、");
+    private static final List<String> SEPARATORS = List.of(TagSets.SEPARATOR, "|", "\n", "；", ",", "，", "、");
+
+    /** What stands between two tags in brackets, as Stack Exchange writes them. */
+    private static final List<String> BRACKETS = List.of("><", "][");
 
     public static final String SPACE = " ";
 
@@ -31,8 +36,16 @@ public final class TagSyntax {
     private static final Pattern NUMBERS = Pattern.compile("[\\d\\s]+");
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
-    private final long[] cells = new long[SEPARATORS.size()];
+    private final List<String> separators;
+    private final long[] cells;
     private boolean hasLists;
+
+    public TagSyntax(ReaderRevision revision) {
+        separators = revision.has(ReaderFeature.BRACKETED_TAGS)
+                ? Stream.concat(BRACKETS.stream(), SEPARATORS.stream()).toList()
+                : SEPARATORS;
+        cells = new long[separators.size()];
+    }
 
     /** Takes a cell that occurs {@code count} times as evidence for {@link #separator}. */
     public void notice(String cell, long count) {
@@ -41,8 +54,25 @@ public final class TagSyntax {
             return;
         }
         for (int i = 0; i < cells.length; i++) {
-            cells[i] += cell.contains(SEPARATORS.get(i)) ? count : 0;
+            cells[i] += separates(separators.get(i), cell) ? count : 0;
         }
+    }
+
+    private static boolean separates(String separator, String cell) {
+        return cell.contains(separator) && (!BRACKETS.contains(separator) || isBracketed(cell, separator));
+    }
+
+    private static boolean isBracketed(String cell, String separator) {
+        return BRACKETS.contains(separator) && cell.startsWith(separator.substring(1)) && cell.endsWith(separator.substring(0, 1));
+    }
+
+    /** The tags in a name that a model does not know, because new data may have another syntax than the training table. */
+    List<String> splitOtherwise(String name) {
+        return separators.stream()
+                .filter(separator -> separates(separator, name) || isBracketed(name, separator))
+                .findFirst()
+                .map(separator -> split(name, separator))
+                .orElseGet(() -> List.of(name));
     }
 
     /** A space only if nothing else separates tags. */
@@ -50,17 +80,18 @@ public final class TagSyntax {
         long most = Arrays.stream(cells).max().orElseThrow();
         return IntStream.range(0, cells.length)
                 .filter(i -> cells[i] > 0 && PREFERENCE * cells[i] >= most)
-                .mapToObj(SEPARATORS::get)
+                .mapToObj(separators::get)
                 .findFirst()
                 .orElse(hasLists ? TagSets.SEPARATOR : SPACE);
     }
 
     /** The distinct tags of a cell, in its order. */
     public static List<String> split(String cell, String separator) {
+        String inner = isBracketed(cell, separator) ? cell.substring(1, cell.length() - 1) : cell;
         return listed(cell)
                 .map(TagSyntax::items)
                 .orElseGet(() ->
-                        Arrays.stream(cell.replace(separator, TagSets.SEPARATOR).split(TagSets.SEPARATOR, -1)))
+                        Arrays.stream(inner.replace(separator, TagSets.SEPARATOR).split(TagSets.SEPARATOR, -1)))
                 .map(tag -> SPACES.matcher(Cells.clean(tag)).replaceAll(SPACE).replace(TagSets.SEPARATOR, ","))
                 .map(tag -> Cells.isMissing(tag) ? tag : Cells.category(tag))
                 .filter(tag -> !tag.isEmpty() && !tag.equals(TagSets.NONE))
