@@ -40,8 +40,6 @@ public final class InputTokenizer implements AutoCloseable {
 
     private record Read(String prepared, TextTokenizer.Tokens tokens, boolean cut) {}
 
-    private static final Pattern PUNCTUATION = Pattern.compile("\\p{P}");
-
     /** More than the bytes of the longest row that is read. */
     private static final int WHOLE_TOKENS = 4 * DataLimits.MAX_ROW_CHARS;
 
@@ -122,40 +120,11 @@ public final class InputTokenizer implements AutoCloseable {
         return alone.exceedMaxLength() ? query.substring(0, query.offsetByCodePoints(0, end)) : query;
     }
 
-    /** The words of a text. Punctuation and ideographs are words of their own, also for a tokenizer that splits only at spaces. */
+    /** The words of a text, as {@link WordSplitter} finds them. */
     public Words words(String text) {
         String prepared = prepare(text);
-        int[] characters = prepared.codePoints().toArray();
         Encoding encoding = sentences.tokenizer().encoding(prepared);
-        List<Word> words = new ArrayList<>();
-        for (int token = 0; token < encoding.getIds().length; token++) {
-            CharSpan span = encoding.getCharTokenSpans()[token];
-            if (span == null || encoding.getSpecialTokenMask()[token] != 0) {
-                continue;
-            }
-            int start = span.getStart();
-            while (start < span.getEnd() && Character.isWhitespace(characters[start])) {
-                start++;
-            }
-            if (start == span.getEnd()) {
-                continue;
-            }
-            Word last = words.isEmpty() ? null : words.get(words.size() - 1);
-            if (last != null
-                    && encoding.getWordIds()[token] == encoding.getWordIds()[last.token]
-                    && (start < last.end || !(standsAlone(characters[start]) || standsAlone(characters[start - 1])))) {
-                words.set(words.size() - 1, new Word(last.token, last.start, span.getEnd()));
-            } else {
-                words.add(new Word(token, start, span.getEnd()));
-            }
-        }
-        return new Words(words, encoding.getIds().length);
-    }
-
-    private static boolean standsAlone(int character) {
-        return Character.isWhitespace(character)
-                || Character.isIdeographic(character)
-                || PUNCTUATION.matcher(Character.toString(character)).matches();
+        return new Words(new WordSplitter(prepared, encoding).words(), encoding.getIds().length);
     }
 
     /** Empty if the encoder knows the words of the texts so far well enough. */
