@@ -11,7 +11,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from .columns import column_key, column_name, unused_name
+from .columns import column_key, column_name
 from .errors import AutonetError
 
 CELLS_PER_CHUNK = 200_000
@@ -24,20 +24,19 @@ NUMBER = re.compile(r"[-+]?\d+(\.\d+)?")
 PADDED_DIGITS = re.compile(r"0\d+")
 
 
-def json_lines(frame: pd.DataFrame, keep_empty_rows: bool = False) -> Iterator[str]:
-    """One line per row, in order and without the index. The program skips rows without values, unless they are kept."""
-    keys = _distinct_keys(frame)
+def json_lines(frame: pd.DataFrame) -> Iterator[str]:
+    """One line per row, in order and without the index."""
+    _require_distinct_names(frame)
     names = [json.dumps(column_name(name)) + ":" for name in frame.columns]
-    filler = [json.dumps(unused_name("autonet row", keys)) + ":1"] if keep_empty_rows else []
     rows = max(1, CELLS_PER_CHUNK // max(1, len(names)))
     for start in range(0, len(frame), rows):
         chunk = frame.iloc[start : start + rows]
         columns = [[name + cell for cell in _cells(column)] for name, (_, column) in zip(names, chunk.items())]
         for row in zip(*columns):
-            yield "{" + ",".join([*row, *filler]) + "}\n"
+            yield "{" + ",".join(row) + "}\n"
 
 
-def _distinct_keys(frame: pd.DataFrame) -> set[str]:
+def _require_distinct_names(frame: pd.DataFrame) -> None:
     seen: dict[str, object] = {}
     for name in frame.columns:
         if (key := column_key(name)) in seen:
@@ -47,7 +46,6 @@ def _distinct_keys(frame: pd.DataFrame) -> set[str]:
                 "spaces or underscores; rename one",
             )
         seen[key] = name
-    return set(seen)
 
 
 def _cells(column: pd.Series) -> list[str]:

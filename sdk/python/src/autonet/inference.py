@@ -43,7 +43,7 @@ def infer(
         AutonetError: With the program's code, or PROGRAM_MISSING.
     """
     flags = _flags(out, options)
-    flags["input"] = data_argument(data, "frame", keep_empty_rows=True)
+    flags["input"] = data_argument(data, "frame")
     return run(find_program(program), "infer", [], flags, listener(progress), password)
 
 
@@ -72,7 +72,7 @@ def predict(
     Raises:
         AutonetError: With the program's code, or PROGRAM_MISSING.
     """
-    arguments = [data_argument(model, "model"), data_argument(data, "frame", keep_empty_rows=True)]
+    arguments = [data_argument(model, "model"), data_argument(data, "frame")]
     result = run(find_program(program), "predict", arguments, _flags(out, options), listener(progress))
     for message in result.get("warnings", []):
         warn(message)

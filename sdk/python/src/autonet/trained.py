@@ -31,12 +31,12 @@ def is_frame(data: object) -> TypeGuard[pd.DataFrame]:
     return pandas is not None and isinstance(data, pandas.DataFrame)
 
 
-def data_argument(data: object, name: str, keep_empty_rows: bool = False) -> str | Piped:
+def data_argument(data: object, name: str) -> str | Piped:
     """A frame or a path as an argument of the program."""
     if is_frame(data):
         from .frames import json_lines
 
-        return Piped(name, {name: map(str.encode, json_lines(data, keep_empty_rows))})
+        return Piped(name, {name: map(str.encode, json_lines(data))})
     if not isinstance(data, str | os.PathLike):
         raise TypeError(f"data must be a pandas DataFrame or a path, not {type(data).__name__}")
     path = os.path.expanduser(data)
@@ -176,7 +176,7 @@ class TrainedModel:
 
     def report(self, data: PathLike | pd.DataFrame, **options: Any) -> dict[str, Any]:
         """The output of predict --json, with each input's line or file name, and the score if the data has labels."""
-        return self._run([data_argument(data, "frame", keep_empty_rows=True)], options)
+        return self._run([data_argument(data, "frame")], options)
 
     def generate(self, prompt: str, **options: Any) -> str:
         """A chat model's answer to the prompt; with chat=False, or for another model, its continuation."""
@@ -290,7 +290,7 @@ class TrainedModel:
             raise AutonetError("OPTIONS_INVALID", f"{unusable[0]} does not apply to returned predictions; use report")
         if is_frame(data) and len(data) == 0:
             return [], []
-        result = self._run([data_argument(data, "frame", keep_empty_rows=True)], options, outputs=True)
+        result = self._run([data_argument(data, "frame")], options, outputs=True)
         return list(result["outputs"]), result.get("rowWarnings", [])
 
 

@@ -1,5 +1,7 @@
 package computer.autonet.ml.data;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.io.OutputStream;
 import computer.autonet.port.file.FileFormat;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.support.TextEncoding;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * and format are detected here, from the content and never from the name (DATA-07).
  */
 public final class DataFile {
+    /** Ordinary text unpacks to less than this multiple of its size. */
+    private static final int SUSPECT_EXPANSION = 100;
+
     private final Path path;
     private final String name;
     private final FileOptions options;
@@ -32,6 +37,7 @@ public final class DataFile {
     private final Set<String> noted = new HashSet<>();
     private final Optional<String> listColumn;
     private @Nullable Charset charset;
+    private volatile boolean withinLimits;
 
     /** Messages call the file {@code name}. */
     public DataFile(Path path, String name, FileOptions options, Consumer<String> notes) {
@@ -72,6 +78,10 @@ public final class DataFile {
         return new DataFile(path, name, options, notes, column);
     }
 
+    public DataFile usedFor(FileOptions.Use use) {
+        return new DataFile(path, name, options.usedFor(use), notes, listColumn);
+    }
+
     /** The sink for notes, which may be {@link BadRows}. */
     public Consumer<String> notes() {
         return notes;
@@ -96,14 +106,37 @@ public final class DataFile {
         return Decompressor.open(this, Files.newInputStream(path));
     }
 
-    /** The same; {@code stored} is told how many bytes each read takes from the file. */
+    /**
+     * The same; {@code stored} is told how many bytes each read takes from the file. Unpacking is far quicker than parsing, so a file that
+     * begins to expand unusually is measured whole at once, and refused before its rows are parsed up to the limit.
+     */
     public InputStream open(LongConsumer stored) throws IOException {
-        return Decompressor.open(this, new ProxyInputStream(Files.newInputStream(path)) {
+        var taken = new AtomicLong();
+        InputStream content = Decompressor.open(this, new ProxyInputStream(Files.newInputStream(path)) {
             @Override
             protected void afterRead(int count) {
+                taken.addAndGet(Math.max(0, count));
                 stored.accept(Math.max(0, count));
             }
         });
+        return new ProxyInputStream(content) {
+            private long unpacked;
+
+            @Override
+            protected void afterRead(int count) throws IOException {
+                unpacked += Math.max(0, count);
+                if (!withinLimits && unpacked > SUSPECT_EXPANSION * taken.get()) {
+                    requireWithinLimits();
+                }
+            }
+        };
+    }
+
+    private void requireWithinLimits() throws IOException {
+        try (InputStream whole = open()) {
+            whole.transferTo(OutputStream.nullOutputStream());
+        }
+        withinLimits = true;
     }
 
     /** Starts a meter for one pass over the file's stored bytes. */

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param revision an earlier one reads the file for a model or a run of that release
  * @param rowByRow whether no row may affect how another is read, as differential privacy requires (FEDL-12)
  * @param guessed whether an earlier release chose {@code encoding} by itself, and so left it out of the preprocessing
+ * @param use what the rows are read for
  */
 public record FileOptions(
         Optional<String> encoding,
@@ -22,7 +23,18 @@ public record FileOptions(
         long maxBytes,
         ReaderRevision revision,
         boolean rowByRow,
-        boolean guessed) {
+        boolean guessed,
+        Use use) {
+    /** What a file's rows are read for. */
+    public enum Use {
+        /** Training or testing, to which an empty row adds nothing. */
+        EXAMPLES,
+        /** Each row gets a result at its own position, so an empty one is kept (BATCH-18). */
+        INPUTS,
+        /** Inputs whose results point into their text. Cells and lines keep every character. */
+        VERBATIM_INPUTS
+    }
+
     public static final FileOptions DEFAULTS = of(Optional.empty(), Optional.empty());
 
     public FileOptions {
@@ -30,11 +42,23 @@ public record FileOptions(
     }
 
     public FileOptions(Optional<String> encoding, Optional<String> sheet, long maxBytes, ReaderRevision revision) {
-        this(encoding, sheet, maxBytes, revision, false, false);
+        this(encoding, sheet, maxBytes, revision, false, false, Use.EXAMPLES);
     }
 
     public FileOptions asRowByRow() {
-        return new FileOptions(encoding, sheet, maxBytes, revision, true, guessed);
+        return new FileOptions(encoding, sheet, maxBytes, revision, true, guessed, use);
+    }
+
+    public FileOptions usedFor(Use other) {
+        return new FileOptions(encoding, sheet, maxBytes, revision, rowByRow, guessed, other);
+    }
+
+    public boolean keepsEmptyRows() {
+        return use != Use.EXAMPLES;
+    }
+
+    public boolean verbatim() {
+        return use == Use.VERBATIM_INPUTS;
     }
 
     public static FileOptions of(Optional<String> encoding, Optional<String> sheet) {
@@ -43,21 +67,21 @@ public record FileOptions(
 
     /** With another size limit, such as a server's for a request. */
     public FileOptions limitedTo(long bytes) {
-        return new FileOptions(encoding, sheet, bytes, revision, rowByRow, guessed);
+        return new FileOptions(encoding, sheet, bytes, revision, rowByRow, guessed, use);
     }
 
     /** With the earlier of its own revision and this one. */
     public FileOptions atMost(ReaderRevision latest) {
         return revision.compareTo(latest) <= 0
                 ? this
-                : new FileOptions(encoding, sheet, maxBytes, latest, rowByRow, guessed);
+                : new FileOptions(encoding, sheet, maxBytes, latest, rowByRow, guessed, use);
     }
 
     /** The options with which an earlier release may have read the same file. Without {@code --encoding}, it guessed Windows-1252. */
     public List<FileOptions> earlier(ReaderRevision latest) {
         FileOptions named = atMost(latest);
         return encoding.equals(Optional.of("windows-1252"))
-                ? List.of(named, new FileOptions(encoding, sheet, maxBytes, named.revision, rowByRow, true))
+                ? List.of(named, new FileOptions(encoding, sheet, maxBytes, named.revision, rowByRow, true, use))
                 : List.of(named);
     }
 

@@ -1,5 +1,6 @@
 package computer.autonet.service.batch;
 
+import computer.autonet.ml.data.FileOptions;
 import computer.autonet.base.Bytes;
 import computer.autonet.engine.batch.BatchRow;
 import computer.autonet.engine.batch.PieceFormat;
@@ -101,7 +102,7 @@ final class TextHeadTask implements FileTask {
                     readBatchLines(reader, file, rows, lines);
                 } else {
                     reader.readRows(
-                            file,
+                            tagsTokens ? file.usedFor(FileOptions.Use.VERBATIM_INPUTS) : file,
                             pairs(),
                             "",
                             text -> parts.apply(text).forEach(this::requireReadable),

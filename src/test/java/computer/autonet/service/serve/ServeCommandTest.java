@@ -243,9 +243,9 @@ class ServeCommandTest {
     @Test
     void aSkippedRowIsNamedAndTheOthersHaveTheirLines() throws IOException {
         List<String> lines = Files.readAllLines(LocalModels.PENGUINS);
-        String table = String.join("\n", lines.get(0), lines.get(1), ",,,,,,,", lines.get(2));
+        String table = String.join("\n", lines.get(0), lines.get(1), "", ",,,,,,,", lines.get(2));
         JsonNode answer = ok(server.post("/predict?model=penguins", "text/csv", table.getBytes(UTF_8)));
-        assertThat(answer.findValuesAsText("line")).containsExactly("2", "4");
+        assertThat(answer.findValuesAsText("line")).containsExactly("2", "4", "5");
         assertThat(answer.get("warnings").toString()).contains("1 empty row left out (line 3)");
     }
 

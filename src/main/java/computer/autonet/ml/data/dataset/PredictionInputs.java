@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.ScratchFolder;
@@ -31,7 +32,10 @@ import java.util.function.Function;
 public final class PredictionInputs {
     private PredictionInputs() {}
 
-    /** Streams the inputs for a model with the given preprocessing files. Returns the unknown categories by column. */
+    /**
+     * Streams the inputs for a model with the given preprocessing files. Returns the unknown categories by column. Empty rows are left out,
+     * because a market's refusal of them is fixed (MARKET-12).
+     */
     public static Map<String, CellTally> read(
             Path path,
             ReadOptions options,
@@ -55,7 +59,7 @@ public final class PredictionInputs {
         try (var check = new InputCheck(preprocessing, training, progress)) {
             read(
                     file.path(),
-                    options,
+                    options.withFileOptions(options.fileOptions().usedFor(FileOptions.Use.INPUTS)),
                     file.keep(),
                     preprocessing,
                     progress,

@@ -15,7 +15,7 @@ public final class TextInputs {
         var given = new DataFile(
                 input.path(),
                 ScratchFolder.nameOf(input.path()),
-                FileOptions.of(input.encoding(), input.sheet()),
+                FileOptions.of(input.encoding(), input.sheet()).usedFor(FileOptions.Use.INPUTS),
                 progress);
         try (var scratch = ScratchFolder.create()) {
             DataPath data = DataPath.of(given, scratch);

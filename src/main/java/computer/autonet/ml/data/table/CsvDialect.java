@@ -117,7 +117,7 @@ enum CsvDialect {
 
     private boolean readSample(String text, List<TableRow> rows) {
         try {
-            RowPrefetch.Source source = rows(new StringReader(text), "", line -> {});
+            RowPrefetch.Source source = rows(new StringReader(text), "", false, line -> {});
             for (Optional<TableRow> row = source.next(); row.isPresent(); row = source.next()) {
                 if (row.get().usedWidth() > 0 && rows.add(row.get()) && rows.size() == SAMPLE_ROWS) {
                     break;
@@ -131,9 +131,10 @@ enum CsvDialect {
 
     /** Passes each row to {@code more}, until it returns false. Blank lines at the end are rows only in a single column. */
     void read(DataFile file, Predicate<TableRow> more) throws IOException {
-        try (TableText text = TableText.open(file)) {
+        boolean verbatim = file.options().verbatim() && this != SPACE;
+        try (TableText text = TableText.open(file, verbatim ? TableText.Kept.MARKS_AND_LINE_ENDS : TableText.Kept.NOTHING)) {
             RowPrefetch.forEach(
-                    rows(text, file.name(), text::startRow),
+                    rows(text, file.name(), verbatim, text::startRow),
                     this == SINGLE_COLUMN ? more : withoutTrailingBlanks(more),
                     text::showProgress);
         }
@@ -142,7 +143,7 @@ enum CsvDialect {
     private static Predicate<TableRow> withoutTrailingBlanks(Predicate<TableRow> more) {
         var blank = new AtomicLong();
         return row -> {
-            if (row.cells().size() == 1 && row.cell(0).isEmpty()) {
+            if (row.cells().size() <= 1 && row.usedWidth() == 0) {
                 blank.incrementAndGet();
                 return true;
             }
@@ -155,14 +156,14 @@ enum CsvDialect {
         };
     }
 
-    private RowPrefetch.Source rows(Reader text, String name, LongConsumer rowStarts) {
-        var lexer = new CsvLexer(text, delimiter, this != UNQUOTED_TAB);
+    private RowPrefetch.Source rows(Reader text, String name, boolean verbatim, LongConsumer rowStarts) {
+        var lexer = new CsvLexer(text, delimiter, this != UNQUOTED_TAB, verbatim);
         return () -> {
             long line = lexer.line();
             rowStarts.accept(line);
             try {
                 return lexer.next()
-                        .map(cells -> TableRow.cleaned(line, this == SPACE ? SPACES.split(cells[0], -1) : cells));
+                        .map(cells -> TableRow.cleaned(line, this == SPACE && cells.length > 0 ? SPACES.split(cells[0], -1) : cells));
             } catch (CsvLexer.MisquotedException e) {
                 throw DataException.malformed(
                         name + ", line " + line + ": a quoted cell is not closed, or text follows its closing quote",

@@ -73,8 +73,14 @@ final class CsvTable extends GridTable {
     @Override
     void read(Consumer<TableRow> rows) throws IOException {
         var findings = new NoteTally();
+        var empty = new EmptyInputs(this, rows);
         dialect.read(file, row -> {
-            if (admit(row) && isUsable(row)) {
+            // A blank line is a record only in a single column, and "" is one even at the end.
+            if ((!row.cells().isEmpty() || columns().size() == 1) && empty.takes(row)) {
+                if (row.cells().size() == 1) {
+                    empty.release();
+                }
+            } else if (admit(row) && isUsable(row)) {
                 int swallowed = StrayQuotes.swallowedLines(row, dialect.delimiter());
                 List<TableRow> recovered =
                         swallowed == 0 || file.options().legacy() ? List.of() : swallowedRows.recover(row);
@@ -100,6 +106,7 @@ final class CsvTable extends GridTable {
             }
             return true;
         });
+        empty.end();
         findings.forEach(note -> file.note(name() + ": " + note));
     }
 

@@ -74,6 +74,12 @@ abstract sealed class GridTable extends TableFile permits CsvTable, RowByRowCsv,
         if (row.usedWidth() == 0) {
             skip(SkippedRows.Cause.EMPTY, row.line());
         } else if (row.line() < header.line()) {
+            if (columns.size() == 1 && file.options().keepsEmptyRows()) {
+                // A title looks like an input here, and the header may be one that happens to be an expected name.
+                throw DataException.malformed(
+                        locate(header.line()) + ": " + Cells.quote(columns.get(0)) + " may be the header or an input",
+                        "name the real header with --text, or remove the rows above it");
+            }
             skip(SkippedRows.Cause.ABOVE_HEADER, row.line());
         } else if (columns.size() > 1 && row.cells().equals(header.cells())) {
             skip(SkippedRows.Cause.REPEATED_HEADER, row.line());

@@ -103,6 +103,7 @@ final class PartedTable extends TableFile {
             int[] targets = table.columns().stream().mapToInt(columns::index).toArray();
             Map<String, String> partition = PartFiles.partition(file, part);
             table.keepsNesting = keepsNesting;
+            table.mayEndInPadding = false;
             table.read(row -> {
                 nested = table.nested;
                 var cells = new RowBuilder();

@@ -30,7 +30,7 @@ public final class RecordFile {
         if (file.isFolder()) {
             PartFiles.of(file).forEach(part -> forEach(part, rows));
         } else if (isJsonLines(start)) {
-            TextLines.forEach(file, (line, number) -> rows.accept(parse(line), number));
+            TextLines.forEachAllowed(file, (line, number) -> rows.accept(parse(line), number));
         } else if (TableFile.hasJsonObjects(String.join("", start))) {
             readDocument(file, rows);
         } else {

@@ -56,6 +56,8 @@ final class RowPrefetch {
                     return new Batch(rows, () -> false, false);
                 }
                 rows.add(row.get());
+                // A blank line has no cells.
+                bytes += BYTES_PER_CELL;
                 for (String cell : row.get().originals()) {
                     bytes += BYTES_PER_CELL + cell.length();
                 }

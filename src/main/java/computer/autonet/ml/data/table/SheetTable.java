@@ -38,8 +38,16 @@ final class SheetTable extends GridTable {
                 sample.merged().stream()
                         .filter(range -> range.top() > header.line())
                         .toList());
+        Consumer<TableRow> counted = row -> {
+            cells.spend(columns().size());
+            rows.accept(row);
+        };
+        var empty = new EmptyInputs(this, counted);
         sample.readAll(file, stored -> {
             TableRow row = merged.fill(stored);
+            if (empty.takes(row)) {
+                return true;
+            }
             if (merged.widest() > 1 && merged.widest() >= header.filled() && row.filled() == 1) {
                 skip(SkippedRows.Cause.HEADING, row.line());
             } else if (admit(row)) {
@@ -51,11 +59,11 @@ final class SheetTable extends GridTable {
                 if (row.usedWidth() > columns().size()) {
                     findings.add("cells to the right of the last named column are left out", "row " + row.line());
                 }
-                cells.spend(columns().size());
-                rows.accept(row.resized(columns().size()));
+                counted.accept(row.resized(columns().size()));
             }
             return true;
         });
+        empty.end();
         findings.forEach(note -> file.note(name() + ": " + note));
     }
 }

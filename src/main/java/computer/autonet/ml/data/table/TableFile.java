@@ -43,6 +43,9 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
     /** Whether a format with lists and objects sets {@link #nested}. */
     boolean keepsNesting;
 
+    /** False for a part file, whose last rows are followed by those of the next. */
+    boolean mayEndInPadding = true;
+
     /** The record of the row that is being streamed. */
     JsonNode nested = MissingNode.getInstance();
 
@@ -163,7 +166,7 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
                 if (count.incrementAndGet() > DataLimits.MAX_ROWS) {
                     throw DataLimits.exceeded(name, DataLimits.MAX_ROWS, "rows", "use a sample of them");
                 }
-                if (row.usedWidth() == 0) {
+                if (row.usedWidth() == 0 && !file.options().keepsEmptyRows()) {
                     skip(SkippedRows.Cause.EMPTY, row.line());
                 } else if (totals.get((int) found.getAndIncrement())) {
                     skip(SkippedRows.Cause.TOTAL, row.line());

@@ -12,12 +12,21 @@ import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The characters of a text file. All line ends become {@code \n}, and the limit on the size of a row is enforced. */
+/** The characters of a text file. The limit on the size of a row is enforced. */
 final class TableText extends Reader {
     /** An unpaired surrogate, which no valid input decodes to, marks undecodable bytes so that their line is known. */
     private static final char UNDECODABLE = (char) 0xDC00;
 
+    /** What is kept of the characters that only a file's layout usually needs. A byte order mark at the very start never is. */
+    enum Kept {
+        /** Line ends become {@code \n}, and the byte order marks of concatenated files are dropped. */
+        NOTHING,
+        MARKS,
+        MARKS_AND_LINE_ENDS
+    }
+
     private final DataFile file;
+    private final Kept kept;
     private final String name;
     private final Charset charset;
     private final Reader decoded;
@@ -31,8 +40,9 @@ final class TableText extends Reader {
     private char previous;
     private boolean warned;
 
-    private TableText(DataFile file) throws IOException {
+    private TableText(DataFile file, Kept kept) throws IOException {
         this.file = file;
+        this.kept = kept;
         this.name = file.name();
         this.charset = file.charset();
         this.decoded = new InputStreamReader(
@@ -45,7 +55,11 @@ final class TableText extends Reader {
     }
 
     static TableText open(DataFile file) throws IOException {
-        return new TableText(file);
+        return open(file, Kept.NOTHING);
+    }
+
+    static TableText open(DataFile file, Kept kept) throws IOException {
+        return new TableText(file, kept);
     }
 
     /** Listeners expect progress on the thread that opened the text, so that thread calls this while another one reads. */
@@ -80,17 +94,17 @@ final class TableText extends Reader {
                     "characters",
                     "look for a quote that is not closed, or shorten the row");
         }
-        int kept = 0;
-        while (kept == 0 && length > 0) {
+        int given = 0;
+        while (given == 0 && length > 0) {
             int count = decoded.read(target, offset, length);
             if (count < 0) {
                 return -1;
             }
-            kept = normalize(target, offset, count);
+            given = normalize(target, offset, count);
         }
-        total += kept;
+        total += given;
         showProgress();
-        return kept;
+        return given;
     }
 
     private int normalize(char[] text, int offset, int count) {
@@ -105,11 +119,12 @@ final class TableText extends Reader {
             if (c == 0 || (c == UNDECODABLE && !Character.isHighSurrogate(previous))) {
                 c = replacement(c);
             }
-            boolean byteOrderMark = c == '\uFEFF' && (previous == 0 || previous == '\n');
+            boolean byteOrderMark = c == '\uFEFF' && (previous == 0 || (previous == '\n' && kept == Kept.NOTHING));
+            boolean keepsEnds = kept == Kept.MARKS_AND_LINE_ENDS;
             if (c == '\r' || (c == '\n' && previous != '\r')) {
-                text[end++] = '\n';
+                text[end++] = keepsEnds ? c : '\n';
                 line++;
-            } else if (c != '\n' && !byteOrderMark) {
+            } else if ((c != '\n' || keepsEnds) && !byteOrderMark) {
                 text[end++] = c;
             }
             previous = c;

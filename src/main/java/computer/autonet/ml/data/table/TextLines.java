@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.table;
 
+import java.util.concurrent.atomic.AtomicLong;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;
@@ -12,7 +13,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 
-/** Reads a text file by lines, in any encoding and compression that a table can have. Blank lines are left out. */
+/** Reads a text file by lines, in any encoding and compression that a table can have. Blank lines are left out, except among inputs. */
 public final class TextLines {
     private static final int BUFFER_CHARS = 1 << 13;
 
@@ -29,12 +30,15 @@ public final class TextLines {
     public static List<String> first(DataFile file, int count) {
         List<String> lines = new ArrayList<>();
         if (file.isText()) {
-            read(file, DataLimits.MAX_ROW_CHARS, (text, number, whole) -> lines.add(text), () -> lines.size() == count);
+            read(file, TableText.Kept.NOTHING, DataLimits.MAX_ROW_CHARS, (text, number, whole) -> lines.add(text), () -> lines.size() == count);
         }
         return lines;
     }
 
-    /** Streams the lines with their numbers. There is at least one. A line that is longer than a row may be is a bad row. */
+    /**
+     * Streams inputs with their line numbers. There is at least one. A blank line before the last of them is an empty input (BATCH-18). A
+     * line that is longer than a row may be is a bad row.
+     */
     public static void forEach(DataFile file, ObjLongConsumer<String> lines) {
         forEach(file, () -> {}, lines);
     }
@@ -42,12 +46,26 @@ public final class TextLines {
     /** The same for a caller that holds lines back. {@code flush} passes them on before a bad row is reported. */
     public static void forEach(DataFile file, Runnable flush, ObjLongConsumer<String> lines) {
         BadRows.report(file.notes(), flush, cells -> Map.of());
-        forEachAllowed(file, lines);
+        Visitor filled = allowed(file, lines);
+        var last = new AtomicLong();
+        forEach(file, file.options().verbatim() ? TableText.Kept.MARKS : TableText.Kept.NOTHING, DataLimits.MAX_ROW_CHARS, (text, number, whole) -> {
+            if (number > DataLimits.MAX_ROWS) {
+                throw DataLimits.exceeded(file.name(), DataLimits.MAX_ROWS, "rows", "use a sample of them");
+            }
+            while (last.incrementAndGet() < number) {
+                lines.accept("", last.get());
+            }
+            filled.line(text, number, whole);
+        });
     }
 
-    /** The same for a reader that makes several passes, and says itself which one is the last. */
+    /** Streams the lines that are not blank, for a reader that says itself which of its passes is the last. */
     static void forEachAllowed(DataFile file, ObjLongConsumer<String> lines) {
-        forEach(file, DataLimits.MAX_ROW_CHARS, (text, number, whole) -> {
+        forEach(file, DataLimits.MAX_ROW_CHARS, allowed(file, lines));
+    }
+
+    private static Visitor allowed(DataFile file, ObjLongConsumer<String> lines) {
+        return (text, number, whole) -> {
             if (whole) {
                 lines.accept(text, number);
             } else {
@@ -61,21 +79,25 @@ public final class TextLines {
                                 "characters",
                                 "shorten the row"));
             }
-        });
+        };
     }
 
-    /** The same with another limit, for a caller that deals with longer lines. */
+    /** Streams the lines that are not blank, for a caller that deals with long ones itself. */
     public static void forEach(DataFile file, int maxChars, Visitor visitor) {
-        if (!read(file, maxChars, visitor, () -> false)) {
+        forEach(file, TableText.Kept.NOTHING, maxChars, visitor);
+    }
+
+    private static void forEach(DataFile file, TableText.Kept kept, int maxChars, Visitor visitor) {
+        if (!read(file, kept, maxChars, visitor, () -> false)) {
             throw new DataException(
                     DataException.Reason.DATASET_TOO_SMALL, file.name() + " is empty", "give at least one line");
         }
     }
 
     /** Returns whether there was a line. A long one is reported at the limit, before its rest is skipped. */
-    private static boolean read(DataFile file, int maxChars, Visitor visitor, BooleanSupplier enough) {
+    private static boolean read(DataFile file, TableText.Kept kept, int maxChars, Visitor visitor, BooleanSupplier enough) {
         boolean found = false;
-        try (TableText text = TableText.open(file)) {
+        try (TableText text = TableText.open(file, kept)) {
             var line = new StringBuilder();
             char[] buffer = new char[BUFFER_CHARS];
             long number = 1;

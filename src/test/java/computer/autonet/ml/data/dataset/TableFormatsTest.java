@@ -287,6 +287,7 @@ class TableFormatsTest {
         assertThatThrownBy(() -> read(text.toByteArray(), FileOptions.DEFAULTS.limitedTo(1 << 20)))
                 .hasMessageStartingWith("DATASET_TOO_LARGE");
         assertThatThrownBy(() -> read(zip(Map.of("t", text.toByteArray())))).hasMessageContaining("250 times");
+        assertThat(rows.size()).as("rows parsed before the refusal").isLessThan(1_000_000);
     }
 
     private static long unpackedSize(DataFile file) throws IOException {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Earlier releases read tables with Commons CSV, and a resumed training needs the same cells. */
 class CsvLexerTest {
     private static final List<String> PIECES = List.of(
-            "a", "1.5", "é", ",", ",", "\t", " ", "\u2003", "\u00a0", "\n", "\"", "\"\"", "\"x,\ny\"", "\\", "#");
+            "a", "1.5", "é", ",", ",", "\t", " ", "\u2003", "\u00a0", "\n", "\r", "\r\n", "\"", "\"\"", "\"x,\ny\"", "\\", "#");
 
     @Test
     void randomTextGivesTheCellsLinesAndErrorsOfCommonsCsv() throws IOException {
@@ -47,7 +47,7 @@ class CsvLexerTest {
         long line = 1;
         try {
             for (var cells = lexer.next(); cells.isPresent(); cells = lexer.next()) {
-                found.add(List.of(line, List.of(cells.get())));
+                found.add(List.of(line, cells.get().length == 0 ? List.of("") : List.of(cells.get())));
                 line = lexer.line();
             }
         } catch (CsvLexer.MisquotedException e) {
