@@ -1,7 +1,5 @@
 package computer.autonet.ml.data;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.io.OutputStream;
 import computer.autonet.port.file.FileFormat;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.support.TextEncoding;
@@ -9,6 +7,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.commons.io.input.ProxyInputStream;

@@ -1,10 +1,9 @@
 package computer.autonet.ml.folder;
 
-import java.util.TreeMap;
-import computer.autonet.ml.data.column.TruthValues;
 import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.column.CategoryMatcher;
 import computer.autonet.ml.data.column.ColumnFormat;
+import computer.autonet.ml.data.column.TruthValues;
 import computer.autonet.ml.data.column.ValueAdjustment;
 import computer.autonet.ml.data.dataset.encode.LabelMeans;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -198,10 +198,12 @@ public final class ColumnsOnnx {
             });
         }
         if (preprocessing.revision().has(ReaderFeature.TRUTH_SPELLINGS)) {
-            new TreeMap<>(TruthValues.among(known)).forEach((truth, value) -> TruthValues.spellings(truth).stream()
-                    .flatMap(word -> spellings(word, DecimalMark.POINT))
-                    .filter(spelling -> TruthValues.of(spelling, CellType.UNTYPED).isPresent())
-                    .forEach(spelling -> codes.putIfAbsent(spelling, known.indexOf(value))));
+            new TreeMap<>(TruthValues.among(known))
+                    .forEach((truth, value) -> TruthValues.spellings(truth).stream()
+                            .flatMap(word -> spellings(word, DecimalMark.POINT))
+                            .filter(spelling ->
+                                    TruthValues.of(spelling, CellType.UNTYPED).isPresent())
+                            .forEach(spelling -> codes.putIfAbsent(spelling, known.indexOf(value))));
         }
         return graph.lookUp(column, codes, known.size());
     }

@@ -1,12 +1,12 @@
 package computer.autonet.service.batch;
 
-import computer.autonet.ml.data.FileOptions;
 import computer.autonet.base.Bytes;
 import computer.autonet.engine.batch.BatchRow;
 import computer.autonet.engine.batch.PieceFormat;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.dataset.EncoderInputs;
 import computer.autonet.ml.data.text.InputTokenizer;
 import computer.autonet.ml.inference.PretrainedHeads;

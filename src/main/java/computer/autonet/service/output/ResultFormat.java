@@ -53,7 +53,10 @@ public enum ResultFormat {
     /** Refuses a format that would lose the rows' warnings. */
     public static void requireWarnings(Path out) {
         if (of(out) == NPY) {
-            throw refusal(out, "cannot hold the warnings that some rows have, such as for an empty or a cut text", ".parquet, .jsonl or .csv");
+            throw refusal(
+                    out,
+                    "cannot hold the warnings that some rows have, such as for an empty or a cut text",
+                    ".parquet, .jsonl or .csv");
         }
     }
 

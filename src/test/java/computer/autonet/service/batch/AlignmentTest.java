@@ -82,10 +82,18 @@ class AlignmentTest {
                 case ONE_COLUMN ->
                     Files.writeString(
                             file,
-                            start + delimited(rows.stream().map(row -> row.subList(1, 2)).toList(), ",", end, random));
+                            start
+                                    + delimited(
+                                            rows.stream()
+                                                    .map(row -> row.subList(1, 2))
+                                                    .toList(),
+                                            ",",
+                                            end,
+                                            random));
                 case CSV -> Files.writeString(file, start + delimited(rows, ",", end, random));
                 case TSV -> Files.writeString(file, start + delimited(rows, "\t", end, random));
-                case GZIPPED_CSV -> Files.write(file, SampleFiles.compress("gz", utf8(delimited(rows, ";", end, random))));
+                case GZIPPED_CSV ->
+                    Files.write(file, SampleFiles.compress("gz", utf8(delimited(rows, ";", end, random))));
                 case PARTS -> {
                     Files.createDirectory(file);
                     int cut = 2 + random.nextInt(texts.size() - 1);
@@ -95,8 +103,10 @@ class AlignmentTest {
                     Files.writeString(file.resolve("part-1.csv"), delimited(rest, ",", end, random));
                     yield file;
                 }
-                case JSON_LINES -> Files.writeString(file, String.join(end.repeat(1 + random.nextInt(2)), objects(texts, random)));
-                case JSON_ARRAY -> Files.writeString(file, objects(texts, random).toString());
+                case JSON_LINES ->
+                    Files.writeString(file, String.join(end.repeat(1 + random.nextInt(2)), objects(texts, random)));
+                case JSON_ARRAY ->
+                    Files.writeString(file, objects(texts, random).toString());
                 case XLSX ->
                     Files.write(
                             file,
@@ -125,7 +135,10 @@ class AlignmentTest {
             return texts.stream()
                     .map(text -> text.isEmpty()
                             ? pick(List.of("{}", "{\"text\":null}", "{\"id\":null,\"text\":\"\"}"), random)
-                            : JSON.createObjectNode().put("id", 1).put("text", text).toString())
+                            : JSON.createObjectNode()
+                                    .put("id", 1)
+                                    .put("text", text)
+                                    .toString())
                     .toList();
         }
     }
@@ -137,10 +150,13 @@ class AlignmentTest {
         Path table = Files.writeString(
                 models.resolve("train.csv"),
                 IntStream.range(0, 60)
-                        .mapToObj(i -> i % 6 == 5 ? ",negative" : KNOWN_WORDS.get(i % 6) + (i % 2 == 0 ? ",negative" : ",positive"))
+                        .mapToObj(i -> i % 6 == 5
+                                ? ",negative"
+                                : KNOWN_WORDS.get(i % 6) + (i % 2 == 0 ? ",negative" : ",positive"))
                         .collect(Collectors.joining("\n", "text,y\n", "\n")));
         trained = models.resolve("trained");
-        ModelFolder.write(trained, LocalModels.train(table, ReadOptions.labelled("y"), Optional.empty()), LocalModels.CARD);
+        ModelFolder.write(
+                trained, LocalModels.train(table, ReadOptions.labelled("y"), Optional.empty()), LocalModels.CARD);
     }
 
     private static <T> T pick(List<T> values, Random random) {
@@ -165,7 +181,9 @@ class AlignmentTest {
         for (String out : TABLES) {
             int seed = TABLES.size() * format.ordinal() + TABLES.indexOf(out);
             var random = new Random(seed);
-            List<String> gaps = format == Input.LINES ? SPACES : Stream.concat(SPACES.stream(), BREAKS.stream()).toList();
+            List<String> gaps = format == Input.LINES
+                    ? SPACES
+                    : Stream.concat(SPACES.stream(), BREAKS.stream()).toList();
             List<String> texts = new ArrayList<>();
             List<List<String>> expected = new ArrayList<>();
             for (int row = 0; row < 8; row++) {
@@ -190,7 +208,8 @@ class AlignmentTest {
                     .map(row -> row.path("entities")
                             .valueStream()
                             .map(entity -> entity.get("text").asText() + " "
-                                    + entity.get("start").asInt() + "-" + entity.get("end").asInt())
+                                    + entity.get("start").asInt() + "-"
+                                    + entity.get("end").asInt())
                             .toList())
                     .isEqualTo(expected);
         }
@@ -235,14 +254,17 @@ class AlignmentTest {
     void batch18LayoutAndPaddingAreNoInputs() throws IOException {
         assertThat(lines("in.txt", "\ngood\n \nbad\n\n \n")).containsExactly(1, 2, 3, 4);
         assertThat(lines("in.csv", "\ntext\ngood\n\nbad\n\"\"\n\n")).containsExactly(3, 4, 5, 6);
-        assertThat(lines("in.csv", "Export\nid,text\n1,good\n\n,\nid,text\n2,bad\n,\n,\n\n")).containsExactly(3, 5, 7);
+        assertThat(lines("in.csv", "Export\nid,text\n1,good\n\n,\nid,text\n2,bad\n,\n,\n\n"))
+                .containsExactly(3, 5, 7);
         assertThat(lines("in.jsonl", "{\"text\":\"good\"}\n\n{}\n\n")).containsExactly(1, 3);
     }
 
     @Test
     void batch18AnInputIsNotTakenForTheHeaderOfASingleColumn() throws IOException {
-        assertThatThrownBy(() -> lines("in.csv", "word\ngood\ntext\nbad\n")).hasMessageContainingAll("line 3", "--text");
-        assertThat(predict(classifier, folder.resolve("in.csv"), "out.jsonl", "--text=word")).hasSize(3);
+        assertThatThrownBy(() -> lines("in.csv", "word\ngood\ntext\nbad\n"))
+                .hasMessageContainingAll("line 3", "--text");
+        assertThat(predict(classifier, folder.resolve("in.csv"), "out.jsonl", "--text=word"))
+                .hasSize(3);
     }
 
     private Path fresh() throws IOException {
@@ -259,7 +281,10 @@ class AlignmentTest {
         List<Object> key = List.of(model, text);
         if (!ALONE.containsKey(key)) {
             Path input = Files.writeString(folder.resolve("alone.csv"), "id,text\n1," + text + "\n");
-            ALONE.put(key, probability(predict(model, input, "out.jsonl", "--probabilities").get(0)));
+            ALONE.put(
+                    key,
+                    probability(predict(model, input, "out.jsonl", "--probabilities")
+                            .get(0)));
         }
         return ALONE.get(key);
     }
@@ -271,8 +296,9 @@ class AlignmentTest {
     private List<JsonNode> predict(Path model, Path input, String name, String... flags) throws IOException {
         Path out = folder.resolve(name);
         Files.deleteIfExists(out);
-        JsonNode report = LocalModels.predict(
-                Stream.concat(Stream.of(model, input, "--no-cache", "--out", out), Stream.of(flags)).toArray());
+        JsonNode report =
+                LocalModels.predict(Stream.concat(Stream.of(model, input, "--no-cache", "--out", out), Stream.of(flags))
+                        .toArray());
         if (name.endsWith(".npy")) {
             return readArray(out, report.get("inputs").asInt());
         }
@@ -282,7 +308,9 @@ class AlignmentTest {
         } else {
             RecordFile.forEach(DataFile.of(out), (row, line) -> rows.add(row));
         }
-        assertThat(rows).map(row -> row.get("input").asInt()).isEqualTo(IntStream.range(0, rows.size()).boxed().toList());
+        assertThat(rows)
+                .map(row -> row.get("input").asInt())
+                .isEqualTo(IntStream.range(0, rows.size()).boxed().toList());
         return rows;
     }
 
@@ -291,7 +319,8 @@ class AlignmentTest {
         int start = 10 + array.getChar(8);
         int rowBytes = (array.limit() - start) / count;
         return IntStream.range(0, count)
-                .<JsonNode>mapToObj(row -> JSON.createObjectNode().put("probability_negative", array.getFloat(start + row * rowBytes)))
+                .<JsonNode>mapToObj(row ->
+                        JSON.createObjectNode().put("probability_negative", array.getFloat(start + row * rowBytes)))
                 .toList();
     }
 

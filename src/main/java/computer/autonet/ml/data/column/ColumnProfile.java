@@ -390,7 +390,12 @@ public final class ColumnProfile {
         return part * 10 >= whole * 9;
     }
 
-    ReaderRevision revision() {
-        return revision;
+    /** Whether every value can be a truth value. The F of F and M cannot, nor the 1 of 1 and 2. */
+    public boolean holdsTruthValues() {
+        return revision.has(ReaderFeature.TRUTH_SPELLINGS)
+                && !overflowed
+                && spellings().stream()
+                        .allMatch(each ->
+                                TruthValues.of(each.value(), each.type()).isPresent());
     }
 }

@@ -1,13 +1,12 @@
 package computer.autonet.ml.data.column;
 
-import java.util.Optional;
-import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.DecimalMark;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,8 +38,7 @@ public final class ColumnValues {
     public ColumnValues(ColumnProfile column, DecimalMark mark, Predicate<String> meansMissing, boolean keepMarkers) {
         this.column = column;
         this.mark = mark;
-        truths = column.revision().has(ReaderFeature.TRUTH_SPELLINGS)
-                && column.spellings().stream().allMatch(each -> TruthValues.of(each.value(), each.type()).isPresent())
+        truths = column.holdsTruthValues()
                 && column.spellings().stream().anyMatch(each -> TruthValues.isUnmistakable(each.value(), each.type()));
         boolean words = column.texts().count() > 0
                 && !column.overflowed()
@@ -74,7 +72,9 @@ public final class ColumnValues {
 
     private void add(Occurrence each) {
         String key = key(each.value(), each.type());
-        String spelling = each.type().isNumber() ? mark.spell(CategoryMatcher.key(each.value(), each.type(), mark)) : each.value();
+        String spelling = each.type().isNumber()
+                ? mark.spell(CategoryMatcher.key(each.value(), each.type(), mark))
+                : each.value();
         Occurrence equal = byKey.get(key);
         // The typed strings "3.1" and "3.10" are two values.
         boolean separate = equal != null && equal.type() == CellType.STRING && each.type() == CellType.STRING;

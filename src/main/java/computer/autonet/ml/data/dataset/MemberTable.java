@@ -294,7 +294,8 @@ public record MemberTable(
         TableFile table = profile.table();
         if (target instanceof ClassTarget classes) {
             var format = Map.of(index, ColumnFormat.PLAIN.withDecimal(conventions.mark(index)));
-            Function<TableRow, String> names = new FormattedCells(table, Map.of(), format).labels(index, target, notes);
+            Function<TableRow, String> names =
+                    new FormattedCells(table, Map.of(), format, profile.truthColumns()).labels(index, target, notes);
             Map<String, Integer> known = Preprocessing.indexOf(classes.labels());
             return row -> {
                 String name = names.apply(row);

@@ -1,8 +1,8 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.Cancellation;
+import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.CellTally;

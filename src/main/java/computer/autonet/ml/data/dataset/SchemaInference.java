@@ -174,7 +174,7 @@ public final class SchemaInference {
     }
 
     private CellReaders cells() {
-        return new FormattedCells(table, formats, formats);
+        return new FormattedCells(table, formats, formats, profile.truthColumns());
     }
 
     /** See {@link DataAnalysis#cutCategories}. */

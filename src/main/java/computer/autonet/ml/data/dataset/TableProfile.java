@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** One pass over a table: the statistics of its columns. */
 public final class TableProfile {
@@ -101,6 +102,13 @@ public final class TableProfile {
 
     Set<Integer> indices() {
         return columns.keySet();
+    }
+
+    /** The columns that hold only truth values. None if no row may affect how another is read. */
+    public Set<Integer> truthColumns() {
+        return indices().stream()
+                .filter(index -> !table.isRowByRow() && column(index).holdsTruthValues())
+                .collect(Collectors.toSet());
     }
 
     public ColumnProfile column(int index) {

@@ -132,7 +132,8 @@ enum CsvDialect {
     /** Passes each row to {@code more}, until it returns false. Blank lines at the end are rows only in a single column. */
     void read(DataFile file, Predicate<TableRow> more) throws IOException {
         boolean verbatim = file.options().verbatim() && this != SPACE;
-        try (TableText text = TableText.open(file, verbatim ? TableText.Kept.MARKS_AND_LINE_ENDS : TableText.Kept.NOTHING)) {
+        try (TableText text =
+                TableText.open(file, verbatim ? TableText.Kept.MARKS_AND_LINE_ENDS : TableText.Kept.NOTHING)) {
             RowPrefetch.forEach(
                     rows(text, file.name(), verbatim, text::startRow),
                     this == SINGLE_COLUMN ? more : withoutTrailingBlanks(more),
@@ -163,7 +164,8 @@ enum CsvDialect {
             rowStarts.accept(line);
             try {
                 return lexer.next()
-                        .map(cells -> TableRow.cleaned(line, this == SPACE && cells.length > 0 ? SPACES.split(cells[0], -1) : cells));
+                        .map(cells -> TableRow.cleaned(
+                                line, this == SPACE && cells.length > 0 ? SPACES.split(cells[0], -1) : cells));
             } catch (CsvLexer.MisquotedException e) {
                 throw DataException.malformed(
                         name + ", line " + line + ": a quoted cell is not closed, or text follows its closing quote",

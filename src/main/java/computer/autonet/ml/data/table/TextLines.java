@@ -1,6 +1,5 @@
 package computer.autonet.ml.data.table;
 
-import java.util.concurrent.atomic.AtomicLong;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 
@@ -30,7 +30,12 @@ public final class TextLines {
     public static List<String> first(DataFile file, int count) {
         List<String> lines = new ArrayList<>();
         if (file.isText()) {
-            read(file, TableText.Kept.NOTHING, DataLimits.MAX_ROW_CHARS, (text, number, whole) -> lines.add(text), () -> lines.size() == count);
+            read(
+                    file,
+                    TableText.Kept.NOTHING,
+                    DataLimits.MAX_ROW_CHARS,
+                    (text, number, whole) -> lines.add(text),
+                    () -> lines.size() == count);
         }
         return lines;
     }
@@ -48,15 +53,19 @@ public final class TextLines {
         BadRows.report(file.notes(), flush, cells -> Map.of());
         Visitor filled = allowed(file, lines);
         var last = new AtomicLong();
-        forEach(file, file.options().verbatim() ? TableText.Kept.MARKS : TableText.Kept.NOTHING, DataLimits.MAX_ROW_CHARS, (text, number, whole) -> {
-            if (number > DataLimits.MAX_ROWS) {
-                throw DataLimits.exceeded(file.name(), DataLimits.MAX_ROWS, "rows", "use a sample of them");
-            }
-            while (last.incrementAndGet() < number) {
-                lines.accept("", last.get());
-            }
-            filled.line(text, number, whole);
-        });
+        forEach(
+                file,
+                file.options().verbatim() ? TableText.Kept.MARKS : TableText.Kept.NOTHING,
+                DataLimits.MAX_ROW_CHARS,
+                (text, number, whole) -> {
+                    if (number > DataLimits.MAX_ROWS) {
+                        throw DataLimits.exceeded(file.name(), DataLimits.MAX_ROWS, "rows", "use a sample of them");
+                    }
+                    while (last.incrementAndGet() < number) {
+                        lines.accept("", last.get());
+                    }
+                    filled.line(text, number, whole);
+                });
     }
 
     /** Streams the lines that are not blank, for a reader that says itself which of its passes is the last. */
@@ -95,7 +104,8 @@ public final class TextLines {
     }
 
     /** Returns whether there was a line. A long one is reported at the limit, before its rest is skipped. */
-    private static boolean read(DataFile file, TableText.Kept kept, int maxChars, Visitor visitor, BooleanSupplier enough) {
+    private static boolean read(
+            DataFile file, TableText.Kept kept, int maxChars, Visitor visitor, BooleanSupplier enough) {
         boolean found = false;
         try (TableText text = TableText.open(file, kept)) {
             var line = new StringBuilder();

@@ -7,13 +7,11 @@ import ai.djl.huggingface.tokenizers.jni.CharSpan;
 import computer.autonet.base.Tables;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.port.market.TokenRows;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Tokenizes a user's texts for a pretrained encoder, and finds what the encoder cannot read of them. For one thread at a time. */
 public final class InputTokenizer implements AutoCloseable {

@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
  * only letters and digits of scripts that are written with spaces continue a word. Any other token is a word of its own.
  */
 final class WordSplitter {
-    private static final Pattern SPACED_LETTER = Pattern.compile("[\\p{L}\\p{Nd}&&[^\\p{IsIdeographic}\\p{IsHiragana}\\p{IsKatakana}"
-            + "\\p{InKatakana}\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}\\p{IsTibetan}]]");
+    private static final Pattern SPACED_LETTER =
+            Pattern.compile("[\\p{L}\\p{Nd}&&[^\\p{IsIdeographic}\\p{IsHiragana}\\p{IsKatakana}"
+                    + "\\p{InKatakana}\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}\\p{IsTibetan}]]");
 
     /** SentencePiece's and byte-level tokenizers' signs for a space. */
     private static final Set<String> SPACE_TOKENS = Set.of("▁", "Ġ");
@@ -59,7 +60,11 @@ final class WordSplitter {
             }
         }
         for (int i = 0; i < words.size(); i++) {
-            words.set(i, withMarks(words.get(i), i + 1 < words.size() ? words.get(i + 1).start() : characters.length));
+            words.set(
+                    i,
+                    withMarks(
+                            words.get(i),
+                            i + 1 < words.size() ? words.get(i + 1).start() : characters.length));
         }
         return words;
     }

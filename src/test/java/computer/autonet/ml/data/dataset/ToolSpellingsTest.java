@@ -65,6 +65,13 @@ class ToolSpellingsTest {
         assertThat(model.read(cells("1 0"))).isEqualTo(model.read(cells("other other")));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"F M", "1 2"})
+    void otherCodesAreNotReadAsAModelsTruthValues(String codes) throws IOException {
+        ColumnFixture model = column("True False", ReaderRevision.SIXTH);
+        assertThat(model.read(cells(codes))).isEqualTo(model.read(cells("other other")));
+    }
+
     @Test
     void joinedExportsOfTwoToolsHaveTwoClasses() throws IOException {
         List<String> labels = List.of("True", "False", "True", "False", "1", "0");
@@ -76,7 +83,12 @@ class ToolSpellingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"<sql><web> <c++> <web><c++><sql>", "[sql][web] [c++] [web][c++][sql]", "|sql|web| |c++| |web|c++|sql|"})
+    @ValueSource(
+            strings = {
+                "<sql><web> <c++> <web><c++><sql>",
+                "[sql][web] [c++] [web][c++][sql]",
+                "|sql|web| |c++| |web|c++|sql|"
+            })
     void data40TagsInBracketsAreTheTagsOfAList(String spelled) throws IOException {
         String plain = "sql;web c++ web;c++;sql";
         ColumnFixture bracketed = tags(spelled, ReaderRevision.SIXTH);

@@ -17,7 +17,23 @@ import org.junit.jupiter.api.Test;
 /** Earlier releases read tables with Commons CSV, and a resumed training needs the same cells. */
 class CsvLexerTest {
     private static final List<String> PIECES = List.of(
-            "a", "1.5", "é", ",", ",", "\t", " ", "\u2003", "\u00a0", "\n", "\r", "\r\n", "\"", "\"\"", "\"x,\ny\"", "\\", "#");
+            "a",
+            "1.5",
+            "é",
+            ",",
+            ",",
+            "\t",
+            " ",
+            "\u2003",
+            "\u00a0",
+            "\n",
+            "\r",
+            "\r\n",
+            "\"",
+            "\"\"",
+            "\"x,\ny\"",
+            "\\",
+            "#");
 
     @Test
     void randomTextGivesTheCellsLinesAndErrorsOfCommonsCsv() throws IOException {

@@ -13,8 +13,38 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** FUNC-07: the words that a tagger labels, with a tokenizer that splits only at spaces, as SentencePiece does. */
 class WordSplitterTest {
     private static final List<String> PIECES = List.of(
-            "<unk>", "▁", "▁Mar", "Mar", "ta", "Ivo", "▁thanks", "きのう", "マリア", "と", "トム", "ー", "🎉", "❤", "\ufe0f", "\u0301",
-            "สม", "ชาย", "ไป", "ท", "\u0e35\u0e48", "마리", "아", "मा", "रिया", "می", "\u200c", "رود", "$", "1", "0", "\u00a0");
+            "<unk>",
+            "▁",
+            "▁Mar",
+            "Mar",
+            "ta",
+            "Ivo",
+            "▁thanks",
+            "きのう",
+            "マリア",
+            "と",
+            "トム",
+            "ー",
+            "🎉",
+            "❤",
+            "\ufe0f",
+            "\u0301",
+            "สม",
+            "ชาย",
+            "ไป",
+            "ท",
+            "\u0e35\u0e48",
+            "마리",
+            "아",
+            "मा",
+            "रिया",
+            "می",
+            "\u200c",
+            "رود",
+            "$",
+            "1",
+            "0",
+            "\u00a0");
 
     private static InputTokenizer tokenizer() {
         ArrayNode vocabulary = JSON.createArrayNode();

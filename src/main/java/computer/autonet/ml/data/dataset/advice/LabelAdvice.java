@@ -1,8 +1,8 @@
 package computer.autonet.ml.data.dataset.advice;
 
+import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.ReaderRevision;
-import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
 import computer.autonet.ml.data.column.NumberFit;
@@ -87,9 +87,11 @@ public record LabelAdvice(String place, Consumer<String> progress) {
     /** For a member of a study, which learns only classes and plain numbers. */
     public void aboutStudy(Preprocessing.TargetEncoding target, ParsedColumn labels) {
         if (target instanceof Preprocessing.ClassTarget classes) {
-            exampleList(classes.labels().stream()
-                            .map(name -> new Occurrence(name, CellType.STRING, 0, 1))
-                            .toList(), FileOptions.DEFAULTS.revision())
+            exampleList(
+                            classes.labels().stream()
+                                    .map(name -> new Occurrence(name, CellType.STRING, 0, 1))
+                                    .toList(),
+                            FileOptions.DEFAULTS.revision())
                     .ifPresent(list -> warnOfLists(list, "a study cannot learn tags, so consider one study for each"));
             if (looksCounted(classes.column(), occurrences(classes.labels(), labels))) {
                 warnOfCount("a study has no loss for counts, so consider leaving out classes for a plain regression");

@@ -1,6 +1,5 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.column.CategoryHash;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.ClassTarget;
@@ -9,6 +8,7 @@ import computer.autonet.ml.data.dataset.encode.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TargetEncoding;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.DecimalMark;
+import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
 import computer.autonet.port.training.Distribution;
 import java.util.List;

@@ -1,12 +1,11 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.column.TruthValues;
-import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.column.CategoryMatcher;
 import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.column.NumberFit;
+import computer.autonet.ml.data.column.TruthValues;
 import computer.autonet.ml.data.dataset.FileConventions;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.dataset.TableProfile;
@@ -32,8 +31,13 @@ import java.util.function.ToDoubleFunction;
  *
  * @param learned the formats of the training data, by this file's column
  * @param found the formats of this file
+ * @param truthColumns the columns of this file that may spell a model's truth values otherwise
  */
-public record FormattedCells(TableFile table, Map<Integer, ColumnFormat> learned, Map<Integer, ColumnFormat> found)
+public record FormattedCells(
+        TableFile table,
+        Map<Integer, ColumnFormat> learned,
+        Map<Integer, ColumnFormat> found,
+        Set<Integer> truthColumns)
         implements CellReaders {
     /** Scans a file of new data for its conventions, given the model's formats and which of them are for numbers or dates. */
     static FormattedCells scan(
@@ -56,7 +60,7 @@ public record FormattedCells(TableFile table, Map<Integer, ColumnFormat> learned
                 numeric.contains(index)
                         ? conventions.apply(index, format)
                         : format.withDecimal(conventions.mark(index))));
-        return new FormattedCells(table, learned, found);
+        return new FormattedCells(table, learned, found, profile.truthColumns());
     }
 
     @Override
@@ -90,15 +94,17 @@ public record FormattedCells(TableFile table, Map<Integer, ColumnFormat> learned
                 known,
                 learned.getOrDefault(index, ColumnFormat.PLAIN).mark(),
                 found.getOrDefault(index, ColumnFormat.PLAIN).mark());
-        Map<Boolean, String> truths =
-                table.revision().has(ReaderFeature.TRUTH_SPELLINGS) ? TruthValues.among(known) : Map.of();
+        Map<Boolean, String> truths = truthColumns.contains(index) ? TruthValues.among(known) : Map.of();
         return row -> {
             String cell = row.cell(index);
             Optional<String> equal = matcher.equalTo(cell, row.type(index));
             if (equal.isPresent() || Cells.isMissing(cell)) {
                 return equal.orElse("");
             }
-            Optional<String> similar = matcher.similarTo(cell).or(() -> truths.isEmpty() ? Optional.empty() : TruthValues.of(cell, row.type(index)).map(truths::get));
+            Optional<String> similar = matcher.similarTo(cell)
+                    .or(() -> truths.isEmpty()
+                            ? Optional.empty()
+                            : TruthValues.of(cell, row.type(index)).map(truths::get));
             similar.ifPresent(value -> notes.add("matched to the model's spelling", row));
             return similar.orElse(cell);
         };

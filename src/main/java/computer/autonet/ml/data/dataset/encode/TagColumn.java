@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.ReaderFeature;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.dataset.DataSummary;

@@ -1,7 +1,7 @@
 package computer.autonet.ml.data.dataset.encode;
 
-import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.ReaderFeature;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.port.training.TagSets;
 import java.util.Arrays;
@@ -63,7 +63,9 @@ public final class TagSyntax {
     }
 
     private static boolean isBracketed(String cell, String separator) {
-        return BRACKETS.contains(separator) && cell.startsWith(separator.substring(1)) && cell.endsWith(separator.substring(0, 1));
+        return BRACKETS.contains(separator)
+                && cell.startsWith(separator.substring(1))
+                && cell.endsWith(separator.substring(0, 1));
     }
 
     /** The tags in a name that a model does not know, because new data may have another syntax than the training table. */
@@ -90,8 +92,8 @@ public final class TagSyntax {
         String inner = isBracketed(cell, separator) ? cell.substring(1, cell.length() - 1) : cell;
         return listed(cell)
                 .map(TagSyntax::items)
-                .orElseGet(() ->
-                        Arrays.stream(inner.replace(separator, TagSets.SEPARATOR).split(TagSets.SEPARATOR, -1)))
+                .orElseGet(() -> Arrays.stream(
+                        inner.replace(separator, TagSets.SEPARATOR).split(TagSets.SEPARATOR, -1)))
                 .map(tag -> SPACES.matcher(Cells.clean(tag)).replaceAll(SPACE).replace(TagSets.SEPARATOR, ","))
                 .map(tag -> Cells.isMissing(tag) ? tag : Cells.category(tag))
                 .filter(tag -> !tag.isEmpty() && !tag.equals(TagSets.NONE))
