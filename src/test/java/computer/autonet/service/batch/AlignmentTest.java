@@ -179,7 +179,7 @@ class AlignmentTest {
     @EnumSource
     void batch18OffsetsPointIntoTheUsersOwnText(Input format) throws IOException {
         for (String out : TABLES) {
-            int seed = TABLES.size() * format.ordinal() + TABLES.indexOf(out);
+            int seed = (format + out).hashCode();
             var random = new Random(seed);
             List<String> gaps = format == Input.LINES
                     ? SPACES
@@ -221,7 +221,7 @@ class AlignmentTest {
         // A table model needs a header.
         for (Path model : format == Input.LINES ? List.of(classifier) : List.of(classifier, trained)) {
             for (String out : List.of("out.jsonl", "out.csv", "out.parquet", "out.npy")) {
-                int seed = 31 * format.ordinal() + out.hashCode();
+                int seed = (format + out).hashCode();
                 var random = new Random(seed);
                 // An array cannot hold the warning of an empty text, but this table model has learned empty cells.
                 List<String> texts = words(random, !out.endsWith(".npy") || model.equals(trained));
@@ -243,7 +243,7 @@ class AlignmentTest {
     @ParameterizedTest
     @EnumSource
     void batch18AnArrayIsRefusedInsteadOfLeavingOutAnEmptyText(Input format) throws IOException {
-        Path input = format.write(folder, List.of("good", "", "bad"), new Random(format.ordinal()));
+        Path input = format.write(folder, List.of("good", "", "bad"), new Random(1));
 
         assertThatThrownBy(() -> predict(classifier, input, "out.npy", "--embed"))
                 .hasMessageContainingAll(".npy", "empty");
