@@ -11,6 +11,7 @@ import computer.autonet.ml.data.text.TextTokenizer;
 import computer.autonet.ml.folder.LocalModelFiles;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.model.bert.SentenceEncoder;
+import computer.autonet.ml.tensor.Backend;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.Pieces;
 import computer.autonet.port.market.PretrainedHead;
@@ -38,6 +39,7 @@ final class MarketPredictor implements MarketModel {
     private final ExampleSchema schema;
     private final Map<String, byte[]> preprocessing;
     private final List<String> labels;
+    private final Backend backend;
     private final TrainableModel model;
     private final float[] parameters;
     private final Optional<SentenceEncoder> encoder;
@@ -57,6 +59,7 @@ final class MarketPredictor implements MarketModel {
         labels = !preprocessing.containsKey(Preprocessing.FILE)
                 ? List.of()
                 : new LocalModelFiles().labels(saved.manifest(), preprocessing);
+        backend = loader.backend();
         model = loader.predictor(saved);
         parameters = saved.parameters().toArray();
         encoder = SentenceEncoder.of(model, parameters, loader.threads());
@@ -76,7 +79,7 @@ final class MarketPredictor implements MarketModel {
                             present -> preprocessing.containsKey(ModelHub.TOKENIZER))
                     .map(sentences -> new PredictedPieces.Texts(
                             sentences, () -> sentenceTokenizer(sentences.maxTokens()), normalized));
-            return new PredictedPieces(schema, model, parameters, reader).answer(json, maxUnits, cancelled);
+            return new PredictedPieces(schema, model, parameters, reader).answer(backend, json, maxUnits, cancelled);
         }
         String raw = schema.input() instanceof ExampleSchema.Pixels
                 ? "images"
@@ -140,7 +143,7 @@ final class MarketPredictor implements MarketModel {
         return tokenizer;
     }
 
-    private SentenceTokenizer sentenceTokenizer(int positions) {
+    private synchronized SentenceTokenizer sentenceTokenizer(int positions) {
         if (sentenceTokenizer == null) {
             sentenceTokenizer = new SentenceTokenizer(preprocessing, positions);
         }

@@ -6,8 +6,10 @@ import computer.autonet.base.Bytes;
 import computer.autonet.ml.data.text.SentenceTokenizer;
 import computer.autonet.ml.model.FrozenEncoder;
 import computer.autonet.ml.model.bert.SentenceEncoder;
+import computer.autonet.ml.tensor.Backend;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.TrainableModel;
 import java.util.ArrayList;
@@ -45,12 +47,18 @@ record PredictedPieces(ExampleSchema schema, TrainableModel model, float[] param
         }
     }
 
-    MarketModel.Output answer(Bytes request, int maxUnits, BooleanSupplier cancelled) {
-        return RowBatch.answer(request, maxUnits, cancelled, (batch, checkTime) -> {
-            batch.fillExamples(PieceRows.SAMPLE, schema, examples -> List.of(model.predict(parameters, examples)));
+    MarketModel.Output answer(Backend backend, Bytes request, int maxUnits, BooleanSupplier cancelled) {
+        return RowBatch.answer(backend, request, maxUnits, cancelled, (batch, checkTime) -> {
+            batch.fillExamples(PieceRows.SAMPLE, schema, this::predict);
             FrozenEncoder.of(model).ifPresent(features -> batch.fillExamples(PieceRows.FEATURES, schema, features));
             texts.ifPresent(reader -> fillTexts(batch, reader, checkTime));
         });
+    }
+
+    private List<float[]> predict(EncodedExamples examples) {
+        synchronized (model) {
+            return List.of(model.predict(parameters, examples));
+        }
     }
 
     private static void fillTexts(RowBatch batch, Texts texts, Runnable checkTime) {

@@ -1,12 +1,14 @@
 package computer.autonet.ml.inference;
 
 import computer.autonet.base.Bytes;
+import computer.autonet.ml.tensor.Backend;
+import computer.autonet.ml.tensor.kernel.Gemm;
+import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.Pieces;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -14,16 +16,21 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Some rows of a piece for a model that does not generate, and their results (FUNC-03). A row is invalid until it is answered. */
 final class RowBatch {
-    /** Rows between two checks of the answer's size and for cancellation. */
-    private static final int SIZE = 64;
+    /** While a device computes one lane's rows, the other lane tokenizes its next ones, and encodes its results. */
+    private static final int DEVICE_LANES = 2;
+
+    /** A device gets a large piece in this many batches, so that it waits for the host only during the first and the last. */
+    private static final int DEVICE_BATCHES = 4;
 
     private static final Pieces.Row INVALID = Pieces.Row.error("INPUT_INVALID");
 
@@ -39,10 +46,15 @@ final class RowBatch {
     /**
      * Answers a piece. A unit is one row.
      *
-     * @param compute fills a batch, and may run its second argument to stop if the request is cancelled
+     * @param compute fills a batch, and may run its second argument to stop if the request is cancelled. Unless the back end is the CPU,
+     *     two threads call it at once
      */
     static MarketModel.Output answer(
-            Bytes request, int maxUnits, BooleanSupplier cancelled, BiConsumer<RowBatch, Runnable> compute) {
+            Backend backend,
+            Bytes request,
+            int maxUnits,
+            BooleanSupplier cancelled,
+            BiConsumer<RowBatch, Runnable> compute) {
         List<Bytes> rows = Pieces.rows(request, Pieces.MAX_ROWS);
         Pieces.requireUnits(rows.size(), maxUnits);
         Runnable checkTime = () -> {
@@ -50,19 +62,22 @@ final class RowBatch {
                 throw new CancellationException("the piece took too long");
             }
         };
-        List<Pieces.Row> results = new ArrayList<>();
-        long bytes = 0;
-        for (int first = 0; first < rows.size(); first += SIZE) {
+        boolean cpu = backend instanceof Backend.Cpu;
+        int most = backend.batching().rows();
+        int size = cpu ? most : Math.min(most, Gemm.ceilDiv(Math.max(rows.size(), (most + 1) / 2), DEVICE_BATCHES));
+        var results = new Pieces.Row[rows.size()];
+        var bytes = new AtomicLong();
+        new ParallelLoop(cpu ? 1 : DEVICE_LANES).runEach(Gemm.ceilDiv(rows.size(), size), Long.MAX_VALUE, index -> {
             checkTime.run();
-            var batch = new RowBatch(rows.subList(first, Math.min(rows.size(), first + SIZE)));
+            int first = index * size;
+            var batch = new RowBatch(rows.subList(first, Math.min(rows.size(), first + size)));
             compute.accept(batch, checkTime);
-            for (Pieces.Row result : batch.results) {
-                results.add(result);
-                bytes += result.bytes().size();
-            }
-            Pieces.requireFits(bytes);
-        }
-        return new MarketModel.Output(Pieces.answer(results), rows.size());
+            System.arraycopy(batch.results, 0, results, first, batch.results.length);
+            Pieces.requireFits(bytes.addAndGet(Stream.of(batch.results)
+                    .mapToLong(result -> result.bytes().size())
+                    .sum()));
+        });
+        return new MarketModel.Output(Pieces.answer(List.of(results)), rows.size());
     }
 
     /** Answers the rows that {@code parser} accepts. A row whose output has no {@code encoding} stays invalid. */

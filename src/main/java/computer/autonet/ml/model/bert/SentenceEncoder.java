@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Computes the sentence embeddings of a text encoder. One thread calls it at a time. */
+/** Computes the sentence embeddings of a text encoder. Thread-safe. */
 public final class SentenceEncoder {
     /** Scalar operations for each character. */
     private static final long TOKENIZING_COST = 500;

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** A text encoder with its pretrained head (FUNC-07). A result does not depend on the rest of its batch. One thread calls it at a time. */
+/** A text encoder with its pretrained head (FUNC-07). A result does not depend on the rest of its batch. Thread-safe. */
 public final class TextHeadModel {
     /** The type embedding of the second text of a pair. */
     static final String SECOND_TYPE = "head.second_token_type";
