@@ -106,6 +106,24 @@ operator:
     requests: {cpu: 50m, memory: 256Mi}
     limits: {memory: 384Mi}
 
+gpuWorker:
+  # A Secret with keystore.p12 and password, for a worker that trains and sells on an NVIDIA card; empty for no worker.
+  secret: ""
+  # The name of its key in that keystore.
+  as: worker
+  # Further flags of autonet worker --auto, such as [--max-stake, "500", --court, "court:HEX"].
+  arguments: []
+  # A PersistentVolumeClaim for its unfinished work and its models; without one, a new pod loses both.
+  claim: ""
+  # Such as nvidia, if that is not the cluster's default runtime.
+  runtimeClassName: ""
+  # Replaces the nodeSelector of the other pods.
+  nodeSelector: {}
+  tolerations: [{key: nvidia.com/gpu, operator: Exists, effect: NoSchedule}]
+  resources:
+    requests: {cpu: "2", memory: 16Gi}
+    limits: {memory: 16Gi, nvidia.com/gpu: 1}
+
 backup:
   # When a backup of the whole network is written, as cron has it, such as "0 3 * * *"; empty for never.
   schedule: ""

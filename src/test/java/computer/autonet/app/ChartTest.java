@@ -143,6 +143,19 @@ class ChartTest {
     }
 
     @Test
+    void aWorkerWithAGpuRunsOnlyWithKeysOfItsOwnAndIsNoMember() throws Exception {
+        JsonNode worker = named(rendered("gpuWorker.secret=keys,gpuWorker.arguments={--min-pay=2}"), "Deployment", "autonet-worker");
+        JsonNode container = worker.at("/spec/template/spec/containers/0");
+
+        assertThat(container.get("args").valueStream().map(JsonNode::asText))
+                .containsSubsequence("worker", "--auto", "--engine", "gpu", "--gateway", "autonet:9090", "--min-pay=2");
+        assertThat(container.at("/resources/limits/nvidia.com~1gpu").asInt()).isOne();
+        assertThat(worker.findValuesAsText("secretName")).containsExactly("keys");
+        assertThat(worker.findValue("autonet.computer/member")).isNull();
+        assertThat(rendered("gpuWorker.as=me").toString()).doesNotContain("autonet-worker");
+    }
+
+    @Test
     void backupsIncludeConfinedFilesOnlyWithAZone() throws Exception {
         String scheduled = "backup.schedule=@daily,backup.claim=backups";
         assertThat(named(rendered(scheduled), "CronJob", "autonet-backup").toString())

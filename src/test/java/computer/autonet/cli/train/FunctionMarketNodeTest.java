@@ -173,7 +173,7 @@ class FunctionMarketNodeTest {
         return new ObjectMapper().readTree(Printed.by(TrainRuns.words(List.of(words), "--json")));
     }
 
-    private static MarketClient market(NetworkClient client, MarketFunction function) {
+    static MarketClient market(NetworkClient client, MarketFunction function) {
         var sold = SoldFunction.of(
                 Town.get(client.putBlob(BUYER, function.toBytes())),
                 function.blobs().stream().map(BlobRef::id).toList());

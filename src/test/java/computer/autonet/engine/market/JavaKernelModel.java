@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /** Checks a pretrained function's answers in another JVM, on the Java kernels and from the function's blobs. Each is checked once. */
-final class JavaKernelModel implements MarketModel {
+public final class JavaKernelModel implements MarketModel {
     private static final HexFormat HEX = HexFormat.of();
 
     private final Path folder;
@@ -31,7 +31,7 @@ final class JavaKernelModel implements MarketModel {
     private final Map<List<Bytes>, Output> outputs = new HashMap<>();
 
     /** Copies the blobs to an existing folder. */
-    JavaKernelModel(Path folder, ModelManifest manifest, BlobSource blobs) {
+    public JavaKernelModel(Path folder, ModelManifest manifest, BlobSource blobs) {
         this.folder = folder;
         this.function = new MarketFunction.Model(manifest);
         try {

@@ -118,7 +118,7 @@ class OpenClCommandsTest {
     void trainWritesTheSameModelOnBothEngines() throws Exception {
         var runs = new TrainRuns(folder);
         String output = run(
-                0, OpenClDriver.POCL.environment(), List.of(runs.command("device", job(NARROW), "--engine", "opencl")));
+                0, OpenClDriver.POCL.environment(), List.of(runs.command("device", job(NARROW), "--engine", "gpu")));
         runs.train("cpu", job(NARROW));
 
         assertThat(output).contains("experimental", "run on the CPU").doesNotContain("disabled", "this llama model");
