@@ -92,7 +92,6 @@ final class InferCall {
             InferOptions.require(values.model.isPresent(), "the options are incomplete", "give model");
             FileRequest request = request();
             ModelLoader loader = ModelLoader.on(values.predict.computeEngine(), values.threads, this::progress);
-            try {
                 JobModel model = JobModel.local(
                         Path.of(values.model.orElseThrow()),
                         values.predict.quantization(),
@@ -100,9 +99,6 @@ final class InferCall {
                         loader,
                         this::progress);
                 return new FileInference(model, request, this::progress).runHere(values.cache);
-            } finally {
-                loader.close();
-            }
         });
     }
 

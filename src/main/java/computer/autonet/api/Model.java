@@ -185,7 +185,7 @@ public final class Model implements AutoCloseable {
     }
 
     /**
-     * Frees a language model's native memory, and any model's GPU; other models need not be closed. Running calls finish, and later ones throw
+     * Frees a language model's native memory; other models need not be closed. Running calls finish, and later ones throw
      * {@link IllegalStateException}.
      */
     @Override

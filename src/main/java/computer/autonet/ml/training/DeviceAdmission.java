@@ -1,5 +1,6 @@
 package computer.autonet.ml.training;
 
+import java.util.concurrent.atomic.AtomicReference;
 import computer.autonet.ml.device.Device;
 import computer.autonet.ml.device.DeviceException;
 import computer.autonet.ml.device.DeviceInfo;
@@ -23,6 +24,11 @@ import java.util.stream.Collectors;
 
 /** Finds devices, and admits one only if every operator gives the bits of the Java kernels (DEVICE-01). */
 public final class DeviceAdmission {
+    private record Shared(GuardedDevice device, AtomicReference<Consumer<Notice>> notices) {}
+
+    /** So that a library's calls do not each compile the kernels, and a disabled device stays so (DEVICE-03). */
+    private static final Map<EngineChoice, Shared> FOR_INFERENCE = new HashMap<>();
+
     private DeviceAdmission() {}
 
     /** Loads the drivers, and returns all devices or the one with that number. Throws if there is none. */
@@ -148,6 +154,19 @@ public final class DeviceAdmission {
             notices.accept(Notice.note("this device is a CPU, so --engine cpu is probably faster"));
         }
         return new GuardedDevice(Accelerator.of(device), notices, new SplittableRandom());
+    }
+
+    static synchronized GuardedDevice shared(EngineChoice choice, Consumer<Notice> notices) {
+        Shared shared = FOR_INFERENCE.computeIfAbsent(choice, absent -> {
+            var latest = new AtomicReference<>(notices);
+            return new Shared(
+                    admit(choice, Device.Use.INFERENCE, notice -> Objects.requireNonNull(latest.get()).accept(notice)), latest);
+        });
+        shared.notices.set(notices);
+        if (!shared.device.isEnabled()) {
+            notices.accept(Notice.warning("the device is disabled since an earlier fault, so the CPU does this work"));
+        }
+        return shared.device;
     }
 
     private static Device openExact(DeviceInfo info, Device.Use use) {

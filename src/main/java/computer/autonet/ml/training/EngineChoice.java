@@ -29,14 +29,14 @@ public record EngineChoice(ComputeEngine engine, Optional<Integer> device) {
         return this;
     }
 
-    /** Opens and checks the device, if the engine uses one. The caller closes it. */
+    /** The program's device, if the engine uses one. It is opened and checked once, and its notices go to the latest caller. */
     public Optional<GuardedDevice> admitForInference(Consumer<Notice> notices) {
         return checked().engine.usesDevice()
-                ? Optional.of(DeviceAdmission.admit(this, Device.Use.INFERENCE, notices))
+                ? Optional.of(DeviceAdmission.shared(this, notices))
                 : Optional.empty();
     }
 
-    /** The same, and also checks the gradients. */
+    /** Opens the device for the caller, who closes it, and also checks its gradients. */
     public Optional<GuardedDevice> admitForTraining(Consumer<Notice> notices) {
         return checked().engine.usesDevice()
                 ? Optional.of(DeviceAdmission.admit(this, Device.Use.TRAINING, notices))

@@ -43,7 +43,6 @@ public final class SharedModel implements AutoCloseable {
 
     private final Map<Arithmetic, Predictor> predictors = new HashMap<>();
     private final Map<Arithmetic, TextGenerator> generators = new HashMap<>();
-    private final Map<EngineChoice, ModelLoader> loaders = new HashMap<>();
     private int generations;
     private boolean closed;
 
@@ -93,17 +92,14 @@ public final class SharedModel implements AutoCloseable {
                         narrowIntervals && request.interval().isPresent());
     }
 
-    /** Opens and checks the engine's device on first use. It stays open with this model. */
+    /** Opens and checks the engine's device on first use. */
     public ModelLoader loader(EngineChoice engine, Consumer<String> progress) {
         notices = progress;
         return loader(engine);
     }
 
     private ModelLoader loader(EngineChoice engine) {
-        return Cancellation.locked(lock, () -> {
-            requireOpen();
-            return loaders.computeIfAbsent(engine, key -> ModelLoader.on(key, THREADS, line -> notices.accept(line)));
-        });
+        return ModelLoader.on(engine, THREADS, line -> notices.accept(line));
     }
 
     public Predictor predictor(EngineChoice engine, Quantization quantization) {
@@ -171,8 +167,6 @@ public final class SharedModel implements AutoCloseable {
                 generators.values().forEach(TextGenerator::close);
                 generators.clear();
                 predictors.clear();
-                loaders.values().forEach(ModelLoader::close);
-                loaders.clear();
             }
         } finally {
             lock.unlock();
