@@ -754,7 +754,7 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages(ROOT + "ml.training..", ROOT + "ml.device..")
             .and()
-            .haveNameNotMatching(".*[.](DeviceCommand|DeviceWorth)")
+            .haveNameNotMatching(".*[.]DeviceCommand")
             .should()
             .dependOnClassesThat()
             .haveNameMatching(".*[.](DeviceAdmission|device[.]Device)")

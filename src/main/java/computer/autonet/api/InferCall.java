@@ -92,13 +92,13 @@ final class InferCall {
             InferOptions.require(values.model.isPresent(), "the options are incomplete", "give model");
             FileRequest request = request();
             ModelLoader loader = ModelLoader.on(values.predict.computeEngine(), values.threads, this::progress);
-                JobModel model = JobModel.local(
-                        Path.of(values.model.orElseThrow()),
-                        values.predict.quantization(),
-                        request.use(),
-                        loader,
-                        this::progress);
-                return new FileInference(model, request, this::progress).runHere(values.cache);
+            JobModel model = JobModel.local(
+                    Path.of(values.model.orElseThrow()),
+                    values.predict.quantization(),
+                    request.use(),
+                    loader,
+                    this::progress);
+            return new FileInference(model, request, this::progress).runHere(values.cache);
         });
     }
 

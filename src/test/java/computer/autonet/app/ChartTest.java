@@ -144,7 +144,8 @@ class ChartTest {
 
     @Test
     void aWorkerWithAGpuRunsOnlyWithKeysOfItsOwnAndIsNoMember() throws Exception {
-        JsonNode worker = named(rendered("gpuWorker.secret=keys,gpuWorker.arguments={--min-pay=2}"), "Deployment", "autonet-worker");
+        JsonNode worker = named(
+                rendered("gpuWorker.secret=keys,gpuWorker.arguments={--min-pay=2}"), "Deployment", "autonet-worker");
         JsonNode container = worker.at("/spec/template/spec/containers/0");
 
         assertThat(container.get("args").valueStream().map(JsonNode::asText))

@@ -1,13 +1,20 @@
 package computer.autonet.cli.device;
 
+import computer.autonet.base.Amount;
 import computer.autonet.ml.device.Device;
 import computer.autonet.ml.device.DeviceException;
 import computer.autonet.ml.device.DeviceInfo;
 import computer.autonet.ml.device.OperatorComparison;
 import computer.autonet.ml.device.ProductSpeed;
+import computer.autonet.ml.inference.ModelLoader;
+import computer.autonet.ml.inference.ReferenceSpeed;
 import computer.autonet.ml.training.DeviceAdmission;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.service.work.HourlyPay;
+import computer.autonet.support.Cores;
 import computer.autonet.terminal.output.OutputOptions;
 import computer.autonet.terminal.output.Report;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,12 +28,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code autonet device}: shows whether this machine's OpenCL devices can do verified work. */
-@Command(
-        name = "device",
-        mixinStandardHelpOptions = true,
-        description = "Check GPUs for --engine opencl (experimental).")
+/** {@code autonet device}: shows whether this machine's devices can do verified work, and what they would earn. */
+@Command(name = "device", mixinStandardHelpOptions = true, description = "Check GPUs for --engine gpu (experimental).")
 public final class DeviceCommand implements Runnable {
+    private static final Duration TIMING = Duration.ofSeconds(1);
+
     private record Checked(boolean exact, Report report) {}
 
     @Spec
@@ -41,7 +47,7 @@ public final class DeviceCommand implements Runnable {
             name = "check",
             mixinStandardHelpOptions = true,
             description =
-                    "Compare every operator of each OpenCL device with the Java kernels, and measure its speed. Exits with 1 if no device is exact.",
+                    "Compare every operator of each device with the Java kernels, and measure its speed and its pay per hour. Exits with 1 if no device is exact.",
             footer = "Example: autonet device check --json")
     int check(
             @Mixin OutputOptions output,
@@ -88,12 +94,27 @@ public final class DeviceCommand implements Runnable {
             Optional<ProductSpeed> speed =
                     comparison.exact() ? Optional.of(ProductSpeed.measure(device, 1)) : Optional.empty();
             report = report.with("verdict", comparison.exact() ? "exact" : "inexact");
-            return new Checked(
-                    comparison.exact(),
-                    json ? withFigures(report, comparison, speed) : withSummary(report, comparison, speed));
-        } catch (DeviceException e) {
+            report = json ? withFigures(report, comparison, speed) : withSummary(report, comparison, speed);
+            return new Checked(comparison.exact(), comparison.exact() ? withWorth(report, device, json) : report);
+        } catch (DeviceException | TrainingException e) {
             return new Checked(false, report.with("verdict", "failed").with("cause", String.valueOf(e.getMessage())));
         }
+    }
+
+    private static Report withWorth(Report report, Device device, boolean json) {
+        var loader = new ModelLoader(device, Cores.DEFAULT_THREADS);
+        double rows = ReferenceSpeed.rowsPerSecond(loader, TIMING);
+        double tokens = ReferenceSpeed.tokensPerSecond(loader, TIMING);
+        Amount pay = HourlyPay.byDefault(rows).pay();
+        return json
+                ? report.with("tensor cores", device.usesTensorCores())
+                        .with("rows per second", rows)
+                        .with("tokens per second", tokens)
+                        .with("hourly pay", pay)
+                : report.with("tensor cores", device.usesTensorCores() ? "used" : "not used")
+                        .with("rows", String.format(Locale.ROOT, "%,.0f a second of all-MiniLM-L6-v2", rows))
+                        .with("tokens", String.format(Locale.ROOT, "%,.0f a second of SmolLM2-135M", tokens))
+                        .with("pay", "about " + pay + " ATN an hour at the default price, if buyers kept it busy");
     }
 
     private static Report withFigures(Report report, OperatorComparison comparison, Optional<ProductSpeed> speed) {

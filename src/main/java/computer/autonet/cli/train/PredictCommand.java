@@ -174,10 +174,10 @@ public final class PredictCommand implements Callable<Integer> {
         FileInference.requirePlain(compute.choice(), details.request());
         FileRequest request = request();
         ModelLoader loader = compute.exactLoader(Cores.DEFAULT_THREADS, output::progress);
-            JobModel model =
-                    JobModel.local(folder, prompting.settings.quantization(), request.use(), loader, output::progress);
-            JobResult result = new FileInference(model, request, output::progress).runHere(cache.settings());
-            output.print(JobReports.of(result), request.output().out());
+        JobModel model =
+                JobModel.local(folder, prompting.settings.quantization(), request.use(), loader, output::progress);
+        JobResult result = new FileInference(model, request, output::progress).runHere(cache.settings());
+        output.print(JobReports.of(result), request.output().out());
     }
 
     private FileRequest request() {

@@ -17,9 +17,22 @@ public record MarketModelLoader(ModelPredictor builtIn, ModelLoader loader) impl
         this(builtIn, ModelLoader.cpu(threads));
     }
 
+    /** Runs a model of a kind that the device lacks on the CPU, instead of refusing it. */
+    public MarketModel.Loader orCpu() {
+        var cpu = new MarketModelLoader(builtIn, loader.threads());
+        return (definition, parameters, blobs) -> (definition instanceof ModelManifest manifest
+                                && loader.supports(manifest)
+                        ? this
+                        : cpu)
+                .load(definition, parameters, blobs);
+    }
+
     @Override
     public MarketModel load(ModelDefinition definition, Parameters parameters, BlobSource blobs) {
         if (definition instanceof ModelSpec spec) {
+            if (loader.device().isPresent()) {
+                throw loader.unsupported("a built-in network");
+            }
             // Fails on a machine whose bits would differ from the jurors'.
             builtIn.warmUp().toCompletableFuture().join();
             return builtIn(spec, parameters.toArray());

@@ -41,7 +41,7 @@ public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> 
         this(backend, threads, Optional.empty());
     }
 
-    /** Opens and checks a device, if the engine uses one. It stays open until {@link #close}. */
+    /** Opens and checks a device, if the engine uses one. It stays open until the program ends. */
     public static ModelLoader on(EngineChoice choice, int threads, Consumer<String> progress) {
         return choice.admitForInference(notice -> progress.accept(notice.line()))
                 .map(device -> on(device, threads))
@@ -50,11 +50,6 @@ public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> 
 
     public static ModelLoader on(GuardedDevice device, int threads) {
         return new ModelLoader(device.backend(), threads, Optional.of(device));
-    }
-
-    /** Frees the device. Models that are still in use continue on the CPU. */
-    public void close() {
-        device.ifPresent(GuardedDevice::close);
     }
 
     /** Opens a model that needs no closing, with the CPU behind it. */
@@ -106,7 +101,7 @@ public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> 
         return quantization == Quantization.NONE ? model : model + " with " + quantization + " weights";
     }
 
-    private TrainingException unsupported(String model) {
+    TrainingException unsupported(String model) {
         return new TrainingException(
                 TrainingException.Reason.ENGINE_UNAVAILABLE,
                 model + " does not run on " + backend.name(),

@@ -11,8 +11,10 @@ public final class UnitWork {
     /** The length that stands for every text, and for a token's context. */
     static final int TOKENS = 64;
 
+    static final int LAYERS = 6;
+
     /** The shape of all-MiniLM-L6-v2. */
-    private static final EncoderShape REFERENCE = reference(6, 30_522);
+    private static final EncoderShape REFERENCE = reference(LAYERS, 30_522);
 
     private UnitWork() {}
 

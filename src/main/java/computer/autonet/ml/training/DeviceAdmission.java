@@ -1,6 +1,5 @@
 package computer.autonet.ml.training;
 
-import java.util.concurrent.atomic.AtomicReference;
 import computer.autonet.ml.device.Device;
 import computer.autonet.ml.device.DeviceException;
 import computer.autonet.ml.device.DeviceInfo;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -160,7 +160,11 @@ public final class DeviceAdmission {
         Shared shared = FOR_INFERENCE.computeIfAbsent(choice, absent -> {
             var latest = new AtomicReference<>(notices);
             return new Shared(
-                    admit(choice, Device.Use.INFERENCE, notice -> Objects.requireNonNull(latest.get()).accept(notice)), latest);
+                    admit(
+                            choice,
+                            Device.Use.INFERENCE,
+                            notice -> Objects.requireNonNull(latest.get()).accept(notice)),
+                    latest);
         });
         shared.notices.set(notices);
         if (!shared.device.isEnabled()) {

@@ -31,9 +31,7 @@ public record EngineChoice(ComputeEngine engine, Optional<Integer> device) {
 
     /** The program's device, if the engine uses one. It is opened and checked once, and its notices go to the latest caller. */
     public Optional<GuardedDevice> admitForInference(Consumer<Notice> notices) {
-        return checked().engine.usesDevice()
-                ? Optional.of(DeviceAdmission.shared(this, notices))
-                : Optional.empty();
+        return checked().engine.usesDevice() ? Optional.of(DeviceAdmission.shared(this, notices)) : Optional.empty();
     }
 
     /** Opens the device for the caller, who closes it, and also checks its gradients. */

@@ -149,7 +149,7 @@ public final class GuardedDevice {
         }
     }
 
-    public void close() {
+    void close() {
         if (enabled.getAndSet(false)) {
             device.close();
         }

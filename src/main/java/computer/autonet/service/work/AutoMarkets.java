@@ -75,7 +75,9 @@ public final class AutoMarkets implements AutoCloseable {
         this.loader = loader;
         client = stakes.client();
         models = new ModelPool(
-                new MarketModelLoader(trainer, loader), Runtime.getRuntime().maxMemory(), requests);
+                new MarketModelLoader(trainer, loader).orCpu(),
+                Runtime.getRuntime().maxMemory(),
+                requests);
         seller = new AutoSeller(client, stakes, policy, models, requests, console);
         joiner.scanRarelyWhile(seller::isBusy);
         jury = new AutoJury(
@@ -122,8 +124,7 @@ public final class AutoMarkets implements AutoCloseable {
                 failure -> report("juror", failure));
         PeriodicTasks.repeat(timer, Duration.ZERO, PAUSE, seller::turn, failure -> report("seller", failure));
         if (service == JuryService.ON_DEMAND) {
-            var unused = CompletableFuture.supplyAsync(
-                            () -> ReferenceSpeed.rowsPerSecond(loader.threads(), TIMING), requests)
+            var unused = CompletableFuture.supplyAsync(() -> ReferenceSpeed.rowsPerSecond(loader, TIMING), requests)
                     .thenAcceptBoth(
                             client.law(),
                             (speed, law) -> HourlyPay.of(speed, policy, law).print(console))

@@ -100,7 +100,8 @@ class DeviceFailoverTest {
     @Test
     void device07AWrongRowDisablesTheDeviceAndItsAnswerIsNeverGiven() {
         var answers = new AtomicInteger();
-        try (MarketModel model = sold(() -> (request, units, cancelled) -> echo(request, "" + answers.incrementAndGet()))) {
+        try (MarketModel model =
+                sold(() -> (request, units, cancelled) -> echo(request, "" + answers.incrementAndGet()))) {
             assertRight(model);
             assertRight(model);
         }
@@ -160,7 +161,9 @@ class DeviceFailoverTest {
 
             assertThat(guarded.withPrefixCache("").generate(prompt, settings, () -> false, streamed::add))
                     .isEqualTo(cpu.generate(prompt, settings));
-            assertThat(streamed).hasSize(12).isEqualTo(cpu.generate(prompt, settings).tokens());
+            assertThat(streamed)
+                    .hasSize(12)
+                    .isEqualTo(cpu.generate(prompt, settings).tokens());
         }
         assertThat(card.warnings()).singleElement().asString().contains("the driver failed");
     }

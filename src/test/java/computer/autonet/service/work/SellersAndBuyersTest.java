@@ -21,6 +21,7 @@ import computer.autonet.engine.batch.ProviderQuote;
 import computer.autonet.engine.batch.TabMarket;
 import computer.autonet.engine.challenge.ChallengeFiler;
 import computer.autonet.engine.market.SellerPolicy;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.inference.ReferenceSpeed;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.protocol.law.Law;
@@ -251,6 +252,11 @@ class SellersAndBuyersTest {
 
         assertThat(HourlyPay.of(100, usual, KnownVersions.latest()).pay()).hasToString("3.528");
         assertThat(HourlyPay.of(100, dear, Law.FIRST).pay()).hasToString("360");
-        assertThat(ReferenceSpeed.rowsPerSecond(1, Duration.ZERO)).isPositive().isFinite();
+        assertThat(ReferenceSpeed.rowsPerSecond(ModelLoader.cpu(1), Duration.ZERO))
+                .isPositive()
+                .isFinite();
+        assertThat(ReferenceSpeed.tokensPerSecond(ModelLoader.cpu(1), Duration.ZERO))
+                .isPositive()
+                .isFinite();
     }
 }

@@ -2,7 +2,6 @@ package computer.autonet.ml.model.bert;
 
 import static computer.autonet.support.JsonMappers.JSON;
 
-import java.util.function.UnaryOperator;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.ml.weights.Safetensors;
@@ -15,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
 
 /** A Hugging Face folder with a tiny BERT: random weights and one token per byte. */
 public final class ByteLevelBert {

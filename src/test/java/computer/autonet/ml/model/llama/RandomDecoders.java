@@ -1,14 +1,14 @@
 package computer.autonet.ml.model.llama;
 
-import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.ml.weights.NamedTensor;
-import computer.autonet.testkit.TinyLlama;
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.io.IOException;
+import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
+import computer.autonet.testkit.TinyLlama;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,12 +25,18 @@ public final class RandomDecoders {
                  "n_layer": 2, "n_embd": 48, "n_head": 4, "n_inner": 72, "n_positions": 64, "vocab_size": 258, "eos_token_id": 257}
                 """.formatted(type));
         Files.writeString(folder.resolve("tokenizer.json"), TinyLlama.tokenizer());
-        Files.writeString(folder.resolve("tokenizer_config.json"), "{\"tokenizer_class\": \"PreTrainedTokenizerFast\"}");
+        Files.writeString(
+                folder.resolve("tokenizer_config.json"), "{\"tokenizer_class\": \"PreTrainedTokenizerFast\"}");
         DecoderShape shape = LlamaConfig.read(config).shape();
         var random = new RandomTensors(shape);
         List<NamedTensor> tensors = new ArrayList<>();
-        shape.tensors().shapes().forEach((name, size) -> tensors.add(new NamedTensor(
-                name, size, random.read(name, size, 0, Math.toIntExact(DecoderBlobs.size(size))).values())));
+        shape.tensors()
+                .shapes()
+                .forEach((name, size) -> tensors.add(new NamedTensor(
+                        name,
+                        size,
+                        random.read(name, size, 0, Math.toIntExact(DecoderBlobs.size(size)))
+                                .values())));
         Files.write(folder.resolve("model.safetensors"), Safetensors.write(tensors, Map.of()));
         return folder;
     }

@@ -79,6 +79,8 @@ class OpenClCommandsTest {
         assertThat(device.findValuesAsText("differences")).containsOnly("0");
         assertThat(device.get("deviceGflops").asDouble()).isPositive();
         assertThat(device.get("cpuCoreGflops").asDouble()).isPositive();
+        assertThat(List.of("rowsPerSecond", "tokensPerSecond", "hourlyPay"))
+                .allMatch(figure -> device.get(figure).asDouble() > 0);
         assertThat(run(1, OpenClDriver.RUSTICL.environment(), "device", "check"))
                 .contains("inexact", "differs in");
         assertThat(run(2, noDriver(), "device", "check")).contains("ENGINE_UNAVAILABLE", "driver");
