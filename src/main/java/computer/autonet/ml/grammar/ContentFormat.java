@@ -13,6 +13,9 @@ public final class ContentFormat {
     public static final int MAX_CHOICES = SchemaCompiler.MAX_PARTS;
     public static final int MAX_CHOICE_LENGTH = 1_000;
 
+    /** Bounds what a sold row reserves. */
+    private static final int MAX_SEARCH_TOKENS = 1_024;
+
     private static final String OBJECT = "object";
     private static final String SCHEMA = "schema";
     private static final String CHOICES = "choices";
@@ -61,6 +64,20 @@ public final class ContentFormat {
                 && !text.asText().isEmpty()
                 && text.asText().length() <= MAX_CHOICE_LENGTH
                 && StandardCharsets.UTF_8.newEncoder().canEncode(text.asText());
+    }
+
+    /** Empty unless it is a list of choices. */
+    List<String> choiceTexts() {
+        return kind.equals(CHOICES) ? value.valueStream().map(JsonNode::asText).toList() : List.of();
+    }
+
+    /** Takes any JSON in the place of {@link #toJson}. A choice has two spellings, each with at most one token more than it has bytes. */
+    static int maxSearchTokens(JsonNode json) {
+        long tokens = json.path(CHOICES)
+                .valueStream()
+                .mapToLong(text -> 2L * (text.asText().getBytes(StandardCharsets.UTF_8).length + 1))
+                .sum();
+        return (int) Math.min(MAX_SEARCH_TOKENS, tokens);
     }
 
     /** Whether this is one of the format's whole texts. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A regular expression over UTF-8 bytes. Rules are immutable, share their parts, and most are compared by identity. */
@@ -62,18 +63,26 @@ public abstract sealed class GrammarRule {
         final GrammarRule separator;
         final BitSet unwritten;
         private final BitSet required;
+        private final boolean ordersRequired;
 
-        private Unordered(List<GrammarRule> members, GrammarRule separator, BitSet required, BitSet unwritten) {
+        private Unordered(List<GrammarRule> members, GrammarRule separator, BitSet required, boolean ordersRequired, BitSet unwritten) {
             this.members = members;
             this.separator = separator;
             this.required = required;
+            this.ordersRequired = ordersRequired;
             this.unwritten = unwritten;
         }
 
         Unordered without(int member) {
             var rest = (BitSet) unwritten.clone();
             rest.clear(member);
-            return new Unordered(members, separator, required, rest);
+            return new Unordered(members, separator, required, ordersRequired, rest);
+        }
+
+        /** The indices of the members that may come next. */
+        IntStream next() {
+            int due = unwritten.stream().filter(required::get).findFirst().orElse(-1);
+            return unwritten.stream().filter(index -> !ordersRequired || !required.get(index) || index == due);
         }
 
         boolean mayEnd() {
@@ -86,6 +95,7 @@ public abstract sealed class GrammarRule {
                     && members.equals(that.members)
                     && separator.equals(that.separator)
                     && required.equals(that.required)
+                    && ordersRequired == that.ordersRequired
                     && unwritten.equals(that.unwritten);
         }
 
@@ -168,13 +178,17 @@ public abstract sealed class GrammarRule {
         return new Alternatives(options);
     }
 
-    /** Members in any order, with a separator between them. None occurs twice, and those with a {@code required} index occur. */
-    static GrammarRule unordered(List<GrammarRule> members, IntPredicate required, GrammarRule separator) {
+    /**
+     * Members in any order, with a separator between them. None occurs twice, and those with a {@code required} index occur.
+     *
+     * @param ordersRequired whether those keep their order among themselves
+     */
+    static GrammarRule unordered(List<GrammarRule> members, IntPredicate required, boolean ordersRequired, GrammarRule separator) {
         var all = new BitSet();
         all.set(0, members.size());
         var needed = new BitSet();
         all.stream().filter(required).forEach(needed::set);
-        return new Unordered(List.copyOf(members), separator, needed, all);
+        return new Unordered(List.copyOf(members), separator, needed, ordersRequired, all);
     }
 
     /** Any text, in which the marker must be followed by {@code then}. Its first byte must not occur in it again. */

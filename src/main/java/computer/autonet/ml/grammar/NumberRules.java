@@ -1,5 +1,6 @@
 package computer.autonet.ml.grammar;
 
+import static computer.autonet.ml.grammar.GrammarRule.UNBOUNDED;
 import static computer.autonet.ml.grammar.GrammarRule.choice;
 import static computer.autonet.ml.grammar.GrammarRule.literal;
 import static computer.autonet.ml.grammar.GrammarRule.oneOf;
@@ -15,28 +16,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The rules of JSON numbers. Digits are limited, so that every number ends. */
+/** The rules of JSON numbers. Only a bound ends one, so that no digit that the model writes is lost. */
 final class NumberRules {
     static final List<String> BOUNDS = List.of("minimum", "exclusiveMinimum", "maximum", "exclusiveMaximum");
 
-    /** An integer of this many digits fits into 64 bits. */
-    private static final int MAX_DIGITS = 18;
-
-    /** The decimal places of a bounded number, unless a bound has more. */
+    /** The decimal places that are compared with the bounds, unless a bound has more. */
     private static final int DECIMALS = 9;
+
+    private static final int MAX_DECIMALS = 18;
 
     /** A bound of greater magnitude counts as this one. */
     private static final BigDecimal MAX_BOUND = BigDecimal.TEN.pow(30);
 
     static final GrammarRule DIGIT = range('0', '9');
 
-    private static final GrammarRule ANY_INTEGER = sequence(
-            literal("-").optional(), choice(literal("0"), sequence(range('1', '9'), DIGIT.times(0, MAX_DIGITS - 1))));
+    private static final GrammarRule MORE_DIGITS = DIGIT.times(0, UNBOUNDED);
+    private static final GrammarRule FRACTION =
+            sequence(literal("."), DIGIT, MORE_DIGITS).optional();
+    private static final GrammarRule ANY_INTEGER =
+            sequence(literal("-").optional(), choice(literal("0"), sequence(range('1', '9'), MORE_DIGITS)));
 
     static final GrammarRule ANY_NUMBER = sequence(
             ANY_INTEGER,
-            sequence(literal("."), DIGIT.times(1, MAX_DIGITS)).optional(),
-            sequence(oneOf("eE"), oneOf("+-").optional(), DIGIT.times(1, 2)).optional());
+            FRACTION,
+            sequence(oneOf("eE"), oneOf("+-").optional(), DIGIT, MORE_DIGITS).optional());
 
     private NumberRules() {}
 
@@ -48,10 +51,11 @@ final class NumberRules {
         List<BigDecimal> bounds =
                 BOUNDS.stream().flatMap(name -> bound(schema, name)).toList();
         int finest = bounds.stream().mapToInt(BigDecimal::scale).max().orElseThrow();
-        int scale = integer ? 0 : Math.max(DECIMALS, Math.min(MAX_DIGITS, finest + 1));
+        int scale = integer ? 0 : Math.max(DECIMALS, Math.min(MAX_DECIMALS, finest + 1));
         int digits = bounds.stream()
                 .mapToInt(bound -> bound.precision() - bound.scale() + 1)
-                .reduce(MAX_DIGITS, Math::max);
+                .reduce(1, Math::max);
+        // On a side without a bound, this is the last number with so few digits.
         BigInteger open = BigInteger.TEN.pow(digits + scale).subtract(BigInteger.ONE);
         BigInteger low = Stream.concat(
                         units(schema, "minimum", scale, RoundingMode.CEILING),
@@ -72,10 +76,13 @@ final class NumberRules {
         }
         List<GrammarRule> signs = new ArrayList<>();
         if (high.signum() >= 0) {
-            signs.add(magnitudes(low.max(BigInteger.ZERO), high, scale));
+            signs.add(magnitudes(low.max(BigInteger.ZERO), high, scale, high.equals(open)));
         }
         if (low.signum() < 0) {
-            signs.add(sequence(literal("-"), magnitudes(high.negate().max(BigInteger.ONE), low.negate(), scale)));
+            // A tiny negative number begins like -0, which is valid wherever 0 is.
+            BigInteger least = high.negate().max(integer ? BigInteger.ONE : BigInteger.ZERO);
+            signs.add(sequence(
+                    literal("-"), magnitudes(least, low.negate(), scale, low.negate().equals(open))));
         }
         return Optional.of(choice(signs));
     }
@@ -92,7 +99,8 @@ final class NumberRules {
         return bound(schema, name).map(bound -> bound.setScale(scale, rounding).unscaledValue());
     }
 
-    private static GrammarRule magnitudes(BigInteger low, BigInteger high, int scale) {
+    /** If they are {@code endless}, {@code high} is all nines, and every greater magnitude is allowed too. */
+    private static GrammarRule magnitudes(BigInteger low, BigInteger high, int scale, boolean endless) {
         String first = padded(low, scale + 1);
         String last = padded(high, scale + 1);
         List<GrammarRule> widths = new ArrayList<>();
@@ -100,7 +108,14 @@ final class NumberRules {
             widths.add(digits(
                     width == first.length() ? first : "1" + "0".repeat(width - 1),
                     width == last.length() ? last : "9".repeat(width),
-                    width - scale));
+                    width - scale,
+                    endless || width < last.length()));
+        }
+        if (endless) {
+            widths.add(sequence(
+                    range('1', '9'),
+                    DIGIT.times(last.length() - scale, UNBOUNDED),
+                    scale == 0 ? GrammarRule.EMPTY : FRACTION));
         }
         return choice(widths);
     }
@@ -114,11 +129,12 @@ final class NumberRules {
      * The digit strings between two of equal length, which may leave out zeros that end the fraction.
      *
      * @param whole the digits left before the decimal point; negative after it
+     * @param passesHigh whether further decimals may follow {@code high}, as they may any smaller string
      */
-    private static GrammarRule digits(String low, String high, int whole) {
+    private static GrammarRule digits(String low, String high, int whole, boolean passesHigh) {
         int length = low.length();
         if (length == 0) {
-            return GrammarRule.EMPTY;
+            return whole < 0 && passesHigh ? MORE_DIGITS : GrammarRule.EMPTY;
         }
         String zeros = "0".repeat(length - 1);
         String nines = "9".repeat(length - 1);
@@ -126,17 +142,17 @@ final class NumberRules {
         char first = low.charAt(0);
         char last = high.charAt(0);
         GrammarRule next;
-        if (fromZero && high.equals("9" + nines)) {
+        if (fromZero && high.equals("9" + nines) && (passesHigh || length == whole)) {
             next = whole > 0
-                    ? sequence(DIGIT.times(whole, whole), digits(low.substring(whole), high.substring(whole), 0))
-                    : DIGIT.times(1, length);
+                    ? sequence(DIGIT.times(whole, whole), digits(low.substring(whole), high.substring(whole), 0, passesHigh))
+                    : sequence(DIGIT, MORE_DIGITS);
         } else if (first == last) {
-            next = sequence(range(first, first), digits(low.substring(1), high.substring(1), whole - 1));
+            next = sequence(range(first, first), digits(low.substring(1), high.substring(1), whole - 1, passesHigh));
         } else {
             next = choice(
-                    sequence(range(first, first), digits(low.substring(1), nines, whole - 1)),
-                    sequence(range(first + 1, last - 1), digits(zeros, nines, whole - 1)),
-                    sequence(range(last, last), digits(zeros, high.substring(1), whole - 1)));
+                    sequence(range(first, first), digits(low.substring(1), nines, whole - 1, true)),
+                    sequence(range(first + 1, last - 1), digits(zeros, nines, whole - 1, true)),
+                    sequence(range(last, last), digits(zeros, high.substring(1), whole - 1, passesHigh)));
         }
         GrammarRule more = whole == 0 ? sequence(literal("."), next) : next;
         return whole <= 0 && fromZero ? more.optional() : more;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.port.language.OutputGrammar;
+import computer.autonet.port.language.WholeChoices;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -39,7 +40,16 @@ public record ReplyGrammar(
                         tools -> tools.rule(content).toGrammar(tools.format().specialTokens(), bounded))
                 .or(() -> content.map(format -> format.rule.toGrammar(List.of(), bounded)))
                 .orElse(ReasoningGrammar.ANY_ANSWER);
-        return new ReasoningGrammar(reasoning, answer, spellsTags);
+        var grammar = new ReasoningGrammar(reasoning, answer, spellsTags);
+        List<String> choices = content.map(ContentFormat::choiceTexts).orElse(List.of());
+        return choices.isEmpty() || calls.isPresent() || reasoning != ReasoningMode.NONE
+                ? grammar
+                : new WholeChoices(choices, bounded ? maxSearchTokens(toJson()) : Integer.MAX_VALUE, grammar);
+    }
+
+    /** The limit of a bounded grammar's search for a choice, or 0. It takes any JSON, and compiles nothing. */
+    public static int maxSearchTokens(JsonNode json) {
+        return ContentFormat.maxSearchTokens(json.path("content"));
     }
 
     /** The work of its compilation in steps, to which its memory is roughly proportional. */

@@ -265,7 +265,7 @@ final class RuleAutomaton implements OutputGrammar.Automaton {
         if (rest.mayEnd()) {
             open.add(from.successor());
         }
-        rest.unwritten.stream().forEach(index -> {
+        rest.next().forEach(index -> {
             Continuation member = new Continuation(rest, index + 1, from.successor()).after(rest.members.get(index));
             open.add(first ? member : member.after(rest.separator));
         });

@@ -18,13 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Turns JSON schemas into rules whose every text is valid (LLAMA-09). A rule may allow less than its schema: properties
- * keep their order, and undeclared ones are not written. The schemas of one compiler share its limits.
+ * Turns JSON schemas into rules whose every text is valid (LLAMA-09). A rule may allow less than its schema: required
+ * properties keep their order, and undeclared ones are not written. The schemas of one compiler share its limits.
  *
  * <p>A {@link #lenient} compiler refuses nothing, and its rules may allow more than their schemas.
  */
@@ -397,22 +396,12 @@ public final class SchemaCompiler {
             JsonNode value = declared.has(name) ? declared.get(name) : additional;
             members.add(sequence(name(at, name), compile(enter(at, "properties", name, value, at.branches))));
         }
-        IntPredicate isRequired = index -> required.contains(order.get(index));
+        // An optional property may come at any place, or it would be lost once the model has written a later one.
         return JsonRules.object(
-                lenient ? GrammarRule.unordered(members, isRequired, JsonRules.COMMA) : ordered(members, isRequired));
-    }
-
-    private static GrammarRule ordered(List<GrammarRule> members, IntPredicate required) {
-        // From the last property back: the members after a comma, and the members where none has been written yet.
-        GrammarRule later = GrammarRule.EMPTY;
-        GrammarRule first = GrammarRule.EMPTY;
-        for (int i = members.size() - 1; i >= 0; i--) {
-            GrammarRule written = sequence(members.get(i), later);
-            boolean optional = !required.test(i);
-            first = optional ? choice(written, first) : written;
-            later = optional ? choice(sequence(JsonRules.COMMA, written), later) : sequence(JsonRules.COMMA, written);
-        }
-        return first;
+                !lenient && required.size() == order.size()
+                        ? joined(members)
+                        : GrammarRule.unordered(
+                                members, index -> required.contains(order.get(index)), !lenient, JsonRules.COMMA));
     }
 
     private GrammarRule name(Place at, String name) {

@@ -65,7 +65,7 @@ public final class GenerationJson {
 
     /** The manifest of the function that also answers extended requests. */
     public static ModelManifest extended(ModelManifest manifest) {
-        return manifest.withSetting(SETTING, "2");
+        return manifest.withSetting(SETTING, "3");
     }
 
     public static boolean isExtended(ModelManifest manifest) {
@@ -136,6 +136,11 @@ public final class GenerationJson {
     /** Asks for the log probability of each of a prompt's tokens but the first, with {@code top} alternatives. */
     public static ObjectNode scoring(ObjectNode prompt, int top) {
         return MarketJson.object().put("score", true).put("logprobs", top).setAll(prompt);
+    }
+
+    /** The most tokens after the prompt that the search for a choice can charge; 0 without choices (LLAMA-23). */
+    public static int maxSearchTokens(JsonNode request) {
+        return ReplyGrammar.maxSearchTokens(request.path("grammar"));
     }
 
     /** Whether an answer has ended at a limit. */

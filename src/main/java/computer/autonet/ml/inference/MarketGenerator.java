@@ -179,13 +179,18 @@ public final class MarketGenerator implements MarketModel {
     }
 
     private long maxUnits(Call call) {
+        int searched = call.grammar().map(ReplyGrammar::maxSearchTokens).orElse(0);
+        return Math.max(maxLength(call), call.prompt().length + (long) searched);
+    }
+
+    private long maxLength(Call call) {
         long reply = call.scores() ? 0 : call.settings().maxTokens();
         return Math.min(generator.contextLength(), call.prompt().length + reply);
     }
 
     /** Bounds the tokens and candidates that a piece holds in memory. */
     private long reservedBytes(Call call) {
-        long tokens = call.scores() ? call.prompt().length : maxUnits(call) - call.prompt().length;
+        long tokens = call.scores() ? call.prompt().length : maxLength(call) - call.prompt().length;
         return tokens * (1 + call.settings().topLogprobs()) * BYTES_PER_TOKEN;
     }
 
@@ -257,12 +262,16 @@ public final class MarketGenerator implements MarketModel {
                 .put("finish", result.finish().name().toLowerCase(Locale.ROOT))
                 .put("prompt_tokens", call.prompt().length)
                 .put("completion_tokens", completionTokens);
+        result.search()
+                .ifPresent(search ->
+                        answer.put("probability", search.probability()).put("search_tokens", search.tokens()));
         if (call.listsTokens()) {
             addTokens(result, answer.putArray("tokens"));
         } else if (listsIds) {
             result.tokens().stream().mapToInt(GeneratedToken::id).forEach(answer.putArray(ClaimedTokens.IDS)::add);
         }
-        return new Output(MarketJson.write(answer), call.prompt().length + completionTokens);
+        int computed = result.search().map(GeneratedText.Search::tokens).orElse(completionTokens);
+        return new Output(MarketJson.write(answer), call.prompt().length + computed);
     }
 
     private void addTokens(GeneratedText result, ArrayNode tokens) {

@@ -236,6 +236,17 @@ final class BatchScheduler {
                 * batch.stream().filter(each -> !each.task.isGreedy()).count()
                 * decoder.shape().vocabulary();
         loop.runEach(batch.size(), cost, i -> deliver(logits.get(i), batch.get(i).task));
+        running.replaceAll(BatchScheduler::rewound);
+    }
+
+    /** A task that has stepped back goes on from the part of its sequence that it has kept. */
+    private static Running rewound(Running each) {
+        if (each.task.hasEnded() || each.task.firstWanted() >= each.sequence.length()) {
+            return each;
+        }
+        var shorter = new Running(each.task, each.sequence.fork(each.task.firstWanted()));
+        each.sequence.close();
+        return shorter;
     }
 
     /**

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * One request in a batch. The {@link BatchScheduler} reads its tokens and gives it logits, while its caller, on any thread,
  * takes the results and may cancel it. Results are buffered, at most a context's worth, so the batch never waits for a caller.
  */
-abstract sealed class DecodingTask permits CompletionTask, ScoringTask {
+abstract sealed class DecodingTask permits ChoiceTask, CompletionTask, ScoringTask {
     private final Optional<String> cacheOwner;
     private final Queue<GeneratedToken> results = new ConcurrentLinkedQueue<>();
     private Object group = new Object();
@@ -80,6 +80,11 @@ abstract sealed class DecodingTask permits CompletionTask, ScoringTask {
     final void append(int token) {
         tokens = Arrays.copyOf(tokens, tokens.length + 1);
         tokens[tokens.length - 1] = token;
+    }
+
+    /** Steps back. The model forgets what it has read from {@link #firstWanted} on. */
+    final void keepTokens(int count) {
+        tokens = Arrays.copyOf(tokens, count);
     }
 
     /** How many tokens the model has read, for progress reports. */

@@ -5,9 +5,11 @@ import computer.autonet.port.language.GeneratedText;
 import computer.autonet.port.language.GeneratedText.Finish;
 import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.GenerationSettings;
+import computer.autonet.port.language.LogitAdjustments;
 import computer.autonet.port.language.OutputGrammar;
 import computer.autonet.port.language.SamplingControls;
 import computer.autonet.port.language.TextGenerator;
+import computer.autonet.port.language.WholeChoices;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,6 +24,7 @@ final class LlamaGenerator extends DecoderTokenizer implements TextGenerator {
     private final BatchRunner batch;
     private final Set<Integer> endTokens;
     private final ConstraintVocabulary vocabulary;
+    private final ChoiceVocabulary choices;
     private final Optional<OutputGrammar> grammar;
 
     /** Whose prefix cache this view uses, if any. */
@@ -32,12 +35,14 @@ final class LlamaGenerator extends DecoderTokenizer implements TextGenerator {
             ChatTokenizer tokenizer,
             Set<Integer> endTokens,
             ConstraintVocabulary vocabulary,
+            ChoiceVocabulary choices,
             Optional<OutputGrammar> grammar,
             Optional<String> cacheOwner) {
         super(tokenizer, batch.decoder().shape());
         this.batch = batch;
         this.endTokens = endTokens;
         this.vocabulary = vocabulary;
+        this.choices = choices;
         this.grammar = grammar;
         this.cacheOwner = cacheOwner;
     }
@@ -52,17 +57,19 @@ final class LlamaGenerator extends DecoderTokenizer implements TextGenerator {
                 tokenizer::bytes,
                 text -> tokenizer.encode(text, false),
                 endTokens);
-        return new LlamaGenerator(batch, tokenizer, endTokens, vocabulary, Optional.empty(), Optional.empty());
+        var choices = new ChoiceVocabulary(
+                batch.decoder().shape().vocabulary(), tokenizer::bytes, tokenizer::encodeText, endTokens);
+        return new LlamaGenerator(batch, tokenizer, endTokens, vocabulary, choices, Optional.empty(), Optional.empty());
     }
 
     @Override
     public TextGenerator restrictedTo(OutputGrammar allowed) {
-        return new LlamaGenerator(batch, tokenizer, endTokens, vocabulary, Optional.of(allowed), cacheOwner);
+        return new LlamaGenerator(batch, tokenizer, endTokens, vocabulary, choices, Optional.of(allowed), cacheOwner);
     }
 
     @Override
     public LlamaGenerator withPrefixCache(String owner) {
-        return new LlamaGenerator(batch, tokenizer, endTokens, vocabulary, grammar, Optional.of(owner));
+        return new LlamaGenerator(batch, tokenizer, endTokens, vocabulary, choices, grammar, Optional.of(owner));
     }
 
     @Override
@@ -83,7 +90,7 @@ final class LlamaGenerator extends DecoderTokenizer implements TextGenerator {
     @Override
     public GeneratedText generate(
             int[] prompt, GenerationSettings settings, BooleanSupplier cancelled, Consumer<GeneratedToken> listener) {
-        CompletionTask task = completion(prompt, settings);
+        DecodingTask task = task(new Prompt(prompt, settings, Optional.empty(), Optional.empty()));
         List<GeneratedToken> tokens = new ArrayList<>();
         boolean complete = batch.run(task, cancelled, token -> {
             tokens.add(token);
@@ -94,7 +101,7 @@ final class LlamaGenerator extends DecoderTokenizer implements TextGenerator {
 
     @Override
     public List<GeneratedText> generateAll(List<Prompt> prompts, BooleanSupplier cancelled) {
-        List<CompletionTask> tasks = prompts.stream().map(this::completion).toList();
+        List<DecodingTask> tasks = prompts.stream().map(this::task).toList();
         if (tasks.size() > 1) {
             // The rows of a file may share the start of their prompts, but none continues another's reply.
             tasks.forEach(DecodingTask::cacheOnlyPrompt);
@@ -103,7 +110,7 @@ final class LlamaGenerator extends DecoderTokenizer implements TextGenerator {
         }
         boolean complete = batch.runAll(tasks, cancelled);
         List<GeneratedText> results = new ArrayList<>();
-        for (CompletionTask task : tasks) {
+        for (DecodingTask task : tasks) {
             List<GeneratedToken> tokens = new ArrayList<>();
             while (task.hasResult()) {
                 tokens.add(task.takeResult());
@@ -113,11 +120,35 @@ final class LlamaGenerator extends DecoderTokenizer implements TextGenerator {
         return results;
     }
 
-    private static GeneratedText result(CompletionTask task, List<GeneratedToken> tokens, boolean complete) {
+    private static GeneratedText result(DecodingTask task, List<GeneratedToken> tokens, boolean complete) {
+        if (task instanceof ChoiceTask choice) {
+            return choice.result(complete);
+        }
         return new GeneratedText(
                 tokens.stream().map(GeneratedToken::text).collect(Collectors.joining()),
                 tokens,
-                complete ? task.finish() : Finish.CANCELLED);
+                complete ? ((CompletionTask) task).finish() : Finish.CANCELLED);
+    }
+
+    /** A choice is searched also if its tokens are claimed, because they say nothing about the other choices. */
+    DecodingTask task(Prompt prompt) {
+        GenerationSettings settings = prompt.settings();
+        if (prompt.grammar().or(() -> grammar).orElse(null) instanceof WholeChoices whole
+                && settings.stop().isEmpty()
+                && settings.adjustments().equals(LogitAdjustments.NONE)) {
+            check(prompt.tokens(), settings);
+            var search = new ChoiceSearch(
+                    choices.tokenize(whole.texts()),
+                    settings,
+                    replyLimit(prompt.tokens(), settings),
+                    whole.maxSearchTokens());
+            return new ChoiceTask(prompt.tokens(), cacheOwner, search);
+        }
+        return completion(prompt);
+    }
+
+    private int replyLimit(int[] prompt, GenerationSettings settings) {
+        return Math.min(settings.maxTokens(), contextLength() - prompt.length);
     }
 
     CompletionTask completion(Prompt prompt) {
@@ -140,7 +171,7 @@ final class LlamaGenerator extends DecoderTokenizer implements TextGenerator {
                 prompt,
                 cacheOwner,
                 settings,
-                Math.min(settings.maxTokens(), contextLength() - prompt.length),
+                replyLimit(prompt, settings),
                 allowed.map(vocabulary::constrain),
                 tokenizer::bytes,
                 endTokens);

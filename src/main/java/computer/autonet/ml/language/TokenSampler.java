@@ -20,7 +20,7 @@ final class TokenSampler {
     static final float EXCLUDED = -1e6f;
 
     /** Lower temperatures count as 0; their inverse could overflow. */
-    private static final double MIN_TEMPERATURE = 1e-6;
+    static final double MIN_TEMPERATURE = 1e-6;
 
     record Choice(int id, double logprob, List<GeneratedToken.Candidate> top) {}
 

@@ -61,7 +61,13 @@ final class FunctionEncoding {
         ModelManifest manifest = model.manifest();
         var unusedHead = PretrainedHead.of(manifest);
         boolean packed = MarketFunction.Model.travelsPacked(manifest);
-        if (!manifest.settings().getOrDefault(REQUESTS, "2").equals("2")
+        if (manifest.settings().getOrDefault(REQUESTS, "").equals("2")) {
+            throw new MarketModel.InvalidRequestException(
+                    "MODEL_UNSUPPORTED",
+                    "this function is retired, because it could give wrong choices and cut JSON",
+                    "name the model with --model");
+        }
+        if (!manifest.settings().getOrDefault(REQUESTS, "3").equals("3")
                 || packed != manifest.settings().containsKey(PACKED)
                 || model.awaitsPacking()) {
             throw unknown();

@@ -1,8 +1,12 @@
 package computer.autonet.service.batch;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.io.NumberOutput;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.ml.grammar.ContentFormat;
 import computer.autonet.ml.inference.GenerationJson;
@@ -10,7 +14,9 @@ import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.service.output.ResultColumn;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.support.UserError;
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +49,9 @@ final class AnswerColumns implements ResultLayout {
         this.format = settings.format();
         this.counts = counts;
         settings.schemaTree().ifPresent(schema -> {
-            JsonNode properties = schema.path("properties");
+            ObjectNode properties = schema.path("properties").deepCopy();
+            // The model also writes a required property that has no schema.
+            schema.path("required").forEach(name -> properties.putIfAbsent(name.asText(), properties.objectNode()));
             properties.forEachEntry((name, property) -> {
                 String column = name;
                 while (isStatistic(column) || (!column.equals(name) && properties.has(column))) {
@@ -101,12 +109,12 @@ final class AnswerColumns implements ResultLayout {
 
     @Override
     public List<ResultColumn> columns() {
-        return Stream.concat(
-                        fields.isEmpty()
-                                ? Stream.of(ResultColumn.text(format.isEmpty() ? "text" : "choice"))
-                                : fields.values().stream(),
-                        STATISTICS.stream())
-                .toList();
+        Collection<ResultColumn> answer = format.isEmpty()
+                ? List.of(ResultColumn.text("text"))
+                : fields.isEmpty()
+                        ? List.of(ResultColumn.text("choice"), ResultColumn.float64("probability"))
+                        : fields.values();
+        return Stream.concat(answer.stream(), STATISTICS.stream()).toList();
     }
 
     /** Whether an untrusted answer obeys the format. That needs no model, so every answer is checked. */
@@ -132,7 +140,7 @@ final class AnswerColumns implements ResultLayout {
                         line.origin(),
                         "the answer is cut" + consequence,
                         answer.isMissingNode()
-                                ? "its schema takes too much work to follow, so simplify it"
+                                ? "its schema or choices take too much work to follow, so simplify them"
                                 : "raise the token limit, or shorten a prompt that nearly fills the context"));
     }
 
@@ -146,6 +154,7 @@ final class AnswerColumns implements ResultLayout {
             cells.add(answer.path("text").asText());
         } else if (fields.isEmpty()) {
             cells.add(cut ? null : content(answer));
+            cells.add(cut ? null : answer.path("probability").asDouble());
             if (!cut) {
                 chosen.merge(content(answer), 1L, Long::sum);
             }
@@ -169,8 +178,8 @@ final class AnswerColumns implements ResultLayout {
 
     private static JsonNode parse(String text) {
         try {
-            return JsonMappers.JSON.readTree(text);
-        } catch (JsonProcessingException e) {
+            return JsonMappers.JSON.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).readTree(text);
+        } catch (JsonProcessingException | NumberFormatException e) {
             throw new UserError("ANSWER_INVALID", "the answer is not valid JSON", "simplify the schema", e);
         }
     }
@@ -183,7 +192,13 @@ final class AnswerColumns implements ResultLayout {
             throw new UserError(
                     "ANSWER_INVALID",
                     "the value of " + column.name() + " does not fit in 64 bits",
-                    "give it smaller bounds in the schema");
+                    "give it bounds or the type string in the schema");
+        }
+        if (column.type() == ResultColumn.Type.FLOAT64 && !fitsDouble(value)) {
+            throw new UserError(
+                    "ANSWER_INVALID",
+                    "the value of " + column.name() + " has too many digits for a floating-point number",
+                    "give it the type integer or string in the schema");
         }
         return switch (column.type()) {
             case TEXT -> value.asText();
@@ -192,5 +207,13 @@ final class AnswerColumns implements ResultLayout {
             case BOOL -> value.booleanValue();
             default -> value;
         };
+    }
+
+    /** A fraction is rounded to a double's precision, but a whole number may be an identifier. */
+    private static boolean fitsDouble(JsonNode number) {
+        double value = number.doubleValue();
+        return Double.isFinite(value)
+                && (!number.isIntegralNumber()
+                        || new BigDecimal(NumberOutput.toString(value, true)).compareTo(number.decimalValue()) == 0);
     }
 }

@@ -21,7 +21,7 @@ final class RowIdentities {
                         ? manifest.id().toString()
                         : "",
                 model.function().map(local -> local.function().id().toString()).orElse("")));
-        return model.generates() ? new RowIdentity(function, RowIdentities::withoutIdleSeed) : RowIdentity.of(function);
+        return model.generates() ? new RowIdentity(function, input -> withGrammarVersion(withoutIdleSeed(input))) : RowIdentity.of(function);
     }
 
     /** Empty for a built-in network, whose answers are not kept: it serves to try a market out. */
@@ -29,6 +29,13 @@ final class RowIdentities {
         return Optional.of(model)
                 .filter(each -> each.definition() instanceof ModelManifest)
                 .map(RowIdentities::of);
+    }
+
+    /** The retired function for extended requests had other answers to the same grammar. */
+    private static Bytes withGrammarVersion(Bytes input) {
+        return MarketJson.read(input) instanceof ObjectNode request && request.has("grammar")
+                ? MarketJson.write(request.put("requests", 3))
+                : input;
     }
 
     /** Greedy decoding draws no random number, so a prompt keeps its answer when it moves to another row. */

@@ -26,7 +26,7 @@ final class BatchLineModel implements CompletionModel {
      * A request for the market.
      *
      * @param promptTokens empty if the prompt could not be tokenized here
-     * @param replyTokens the most that it generates
+     * @param replyTokens the most that it generates, or reads to compare its choices
      */
     record Order(ObjectNode request, OptionalInt promptTokens, int replyTokens) {}
 
@@ -177,7 +177,7 @@ final class BatchLineModel implements CompletionModel {
             }
         }
         return market.apply(new Order(
-                request, ids.stream().mapToInt(tokens -> tokens.length).findAny(), replyTokens));
+                request, ids.stream().mapToInt(tokens -> tokens.length).findAny(), Math.max(replyTokens, GenerationJson.maxSearchTokens(request))));
     }
 
     private final class OrderedPrompt implements Prompt {

@@ -127,7 +127,8 @@ record CompletionRequest(
                                 RequestFields.nested(options, "stream_options").flag("include_usage"))
                         .orElse(false));
         fields.ignoreLabels();
-        fields.ignore("parallel_tool_calls");
+        fields.ignore("parallel_tool_calls", "verbosity", "prompt_cache_retention", "prompt_cache_options");
+        fields.ignoreIf(value -> value.toString().equals("[\"text\"]"), "modalities");
         fields.ignoreIf(value -> value.isContainerNode() && value.isEmpty(), "tools");
         fields.ignoreIf(value -> value.isBoolean() && !value.asBoolean(), "echo", "store");
         fields.ignoreIf(value -> value.asText().matches("none|auto"), "tool_choice");

@@ -52,6 +52,18 @@ class SchemaCompilerTest {
             {'type':'number'}                                        | -0.5e-7                | 1.
             {'type':'number','exclusiveMinimum':0,'maximum':1e999}   | 0.001                  | 0.0
             {'type':'integer','maximum':9223372036854775807}         | 9223372036854775807    | 9223372036854775808
+            {'type':'integer'}                                       | 1742059386114028573001 | 1.5
+            {'type':'integer','minimum':1}                           | 1742059386114028573001 | 0
+            {'type':'integer','maximum':-5}                          | -174205938611402857300 | -4
+            {'type':'number'}                                        | 0.00000000000000000000123e100 | 1e
+            {'type':'number','minimum':0}                            | 1742059386114028573.0123456789012 | -1
+            {'type':'number','minimum':-1,'maximum':1}               | 0.99999999999999       | 1.00000000000001
+            {'type':'number','minimum':-1,'maximum':1}               | -0.00000000000001      | -1.00000000000001
+            {'type':'number','exclusiveMaximum':10}                  | 9.9999999989999        | 10
+            {'type':'number','maximum':0}                            | -99.99999999999        | 0.00000000000001
+            {'type':'object'}                                        | {'a': 17420593861140285730} | {'a': 01}
+            {'properties':{'a':{},'b':{}}}                           | {'b': 1, 'a': 2}       | {'b': 1, 'b': 2}
+            {'properties':{'a':{},'b':{},'c':{}},'required':['b','c']} | {'b': 1, 'c': 2, 'a': 3} | {'c': 1, 'b': 2}
             {'type':['boolean','null']}                              | null                   | 1
             {'type':'string','enum':['a',null]}                      | 'a'                    | null
             {'const':{'a':1},'title':'A','x-order':1}                | {'a':1}                | {}
@@ -99,7 +111,7 @@ class SchemaCompilerTest {
             assertThat(value.get("n").doubleValue()).isGreaterThan(-2.5).isLessThanOrEqualTo(1e-3);
             withOptional += value.has("maybe") ? 1 : 0;
         }
-        assertThat(withOptional).isBetween(1, 99);
+        assertThat(withOptional).isPositive();
     }
 
     @Test

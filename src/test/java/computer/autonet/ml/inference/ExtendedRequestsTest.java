@@ -106,7 +106,20 @@ class ExtendedRequestsTest {
         assertThat(texts.get(7)).startsWith("{\"b\"");
         assertThat(texts.get(8)).contains("{\"name\": \"f\", \"arguments\": {}}");
         assertThat(Hash.digest(piece.bytes().toArray()).toHex())
-                .isEqualTo("ac7a4519367f307d40609c9ced9228627526ed515c0d4c100b823b8ec61aa75e");
+                .isEqualTo("ef6954cb611710a25902d55d10e5a10e8308083cf948ff07fc18281c2baced76");
+    }
+
+    @Test
+    void llama23AChoiceReservesAndPaysForTheTokensThatItsSearchReads() {
+        MarketModel.Output output = extended.answer(REQUESTS.get(4), 2 + 14, () -> false);
+        JsonNode answer = MarketJson.read(output.bytes());
+
+        assertThat(answer.get("search_tokens").asInt())
+                .isBetween(answer.get("completion_tokens").asInt(), 5)
+                .isEqualTo(output.units() - 2);
+        assertThat(answer.get("probability").asDouble()).isStrictlyBetween(0.0, 1.0);
+        assertThatThrownBy(() -> extended.answer(REQUESTS.get(4), 2 + 13, () -> false))
+                .hasMessageContaining("needs up to 16 units");
     }
 
     @ParameterizedTest

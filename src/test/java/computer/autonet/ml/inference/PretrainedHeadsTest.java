@@ -86,7 +86,8 @@ class PretrainedHeadsTest {
                     describe("AFN1M", manifest),
                     describe("AFN1NM", manifest.withoutSetting(PretrainedHead.SETTING)),
                     describe("AFN1NM", manifest.withSetting(PretrainedHead.SETTING, "spans")),
-                    describe("AFN1NM", manifest.withSetting("requests", "3")))) {
+                    describe("AFN1NM", manifest.withSetting("requests", "2")),
+                    describe("AFN1NM", manifest.withSetting("requests", "4")))) {
                 assertThatThrownBy(() -> MarketFunction.parse(other)).hasMessageStartingWith("MODEL_UNSUPPORTED");
             }
         }

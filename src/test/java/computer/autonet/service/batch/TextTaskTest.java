@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -250,11 +251,11 @@ class TextTaskTest {
     void theReportSaysSoIfManyRowsAllGetOneChoice() throws IOException {
         JsonNode many = predict(file("t.txt", "a\n".repeat(20)), "--choices=yes,no");
         JsonNode few = predict(file("t.txt", "a\n".repeat(19)), "--choices=yes,no");
-        JsonNode mixed = predict(file("t.txt", "a\n".repeat(20)), "--choices=yes,no", "--temperature=2", "--top-p=1");
+        JsonNode mixed = predict(file("t.txt", "a\n".repeat(20)), "--choices=up,no", "--temperature=2", "--top-p=1");
 
         assertThat(many.get("onlyChoice")).isNotNull().isEqualTo(many.at("/predictions/0/choice"));
         assertThat(many.get("warnings").toString()).contains("every row has the same answer");
-        assertThat(mixed.findValuesAsText("choice")).contains("yes", "no");
+        assertThat(mixed.findValuesAsText("choice")).contains("up", "no");
         assertThat(List.of(few, mixed)).noneMatch(report -> report.has("onlyChoice"));
     }
 
@@ -344,7 +345,7 @@ class TextTaskTest {
         predict(input, "--no-chat", "--choices=no, not now", "--keep=text", "--out", out);
         assertThat(Files.readString(out))
                 .matches(
-                        "input,line,choice,finish,prompt_tokens,completion_tokens,text\n(\\d,\\d,(no|not now),(stop|end),1,\\d,[ab]\n){2}");
+                        "input,line,choice,probability,finish,prompt_tokens,completion_tokens,text\n(\\d,\\d,(no|not now),[-.\\dEe]+,stop,1,\\d,[ab]\n){2}");
         predict(input, "--schema", file("schema.json", "\ufeff" + schema), "--out", out);
         assertThat(Files.readString(out))
                 .matches(
@@ -353,6 +354,26 @@ class TextTaskTest {
                 predict(input, "--no-chat", "--schema", schema.replace('\'', '"'), "--max-tokens=5", "--out", out);
         assertThat(report.get("cutAnswers").asInt()).isEqualTo(2);
         assertThat(Files.readAllLines(out).get(1)).isEqualTo("0,2,,,,,length,1,5");
+    }
+
+    @Test
+    void aNumberKeepsEveryDigitOrIsAnErrorAndARequiredPropertyHasAColumn() {
+        var columns = new AnswerColumns(
+                CHAT.withSchema("{'properties':{'i':{'type':'integer'},'x':{'type':'number'}},'required':['more']}"
+                        .replace('\'', '"')),
+                new InputCounts());
+        Function<String, List<?>> cells = text -> columns.cells(
+                new InputLines.Line("1", "", Map.of(), 1, ""),
+                List.of(MarketJson.write(MarketJson.object()
+                        .put("text", text.replace('\'', '"'))
+                        .put("finish", "stop"))));
+
+        assertThat(cells.apply("{'i': 1742059386114028573, 'x': 0.25, 'more': [0.12345678901234567890123]}")
+                        .toString())
+                .startsWith("[1742059386114028573, 0.25, [0.12345678901234567890123], stop");
+        for (String text : List.of("{'i': 17420593861140285730}", "{'x': 1742059386114028573}", "{'x': 1e999}")) {
+            assertThatThrownBy(() -> cells.apply(text)).hasMessageStartingWith("ANSWER_INVALID");
+        }
     }
 
     @Test

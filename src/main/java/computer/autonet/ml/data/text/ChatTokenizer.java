@@ -175,6 +175,15 @@ public final class ChatTokenizer implements AutoCloseable {
                         ChatMessages.mapStrings(tools, this::cutSpecials),
                         ChatMessages.mapStrings(variables, this::cutSpecials),
                         generationPrompt);
+        return encodePieces(text);
+    }
+
+    /** Tokenizes a text that continues a prompt. A special token that it spells out stays text. */
+    public int[] encodeText(String text) {
+        return encodePieces(cutSpecials(text));
+    }
+
+    private int[] encodePieces(String text) {
         return Stream.of(text.split(CUT, -1))
                 .flatMapToInt(piece -> Arrays.stream(encode(piece, false)))
                 .toArray();
