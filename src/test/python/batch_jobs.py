@@ -112,7 +112,7 @@ JOBS = {
         "HuggingFaceTB/SmolLM2-135M-Instruct",
         0,
         5,
-        # Without sampling, so small a model gives every text the first topic, from which nothing can be trained.
+        # Without sampling, so small a model gives most texts one topic, from which nothing can be trained.
         ["--chat", "--temperature", "1", "--template", QUESTION, "--choices", TOPICS, "--keep", "text"],
     ),
 }

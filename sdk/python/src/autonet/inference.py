@@ -34,7 +34,7 @@ def infer(
         password: The keystore's password, which is used for this call only.
         program: The autonet launcher. Default: AUTONET_PROGRAM, or else the one on PATH.
         **options: Any option of the command: model="OWNER/NAME", budget=5, as_="alice", check="10%", estimate=True.
-            choices takes a list, and schema also takes a dict.
+            choices takes a list, and schema and describe also take a dict.
 
     Returns:
         The command's JSON result.
@@ -83,6 +83,8 @@ def _flags(out: PathLike | None, options: Mapping[str, Any]) -> dict[str, Any]:
     flags = {name.rstrip("_"): value for name, value in options.items() if value is not None}
     if isinstance(flags.get("schema"), Mapping):
         flags["schema"] = json.dumps(flags["schema"])
+    if isinstance(flags.get("describe"), Mapping):
+        flags["describe"] = [f"{choice}={text}" for choice, text in flags["describe"].items()]
     if out is not None:
         flags["out"] = os.path.expanduser(out)
     return flags

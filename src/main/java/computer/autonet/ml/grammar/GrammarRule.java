@@ -65,7 +65,12 @@ public abstract sealed class GrammarRule {
         private final BitSet required;
         private final boolean ordersRequired;
 
-        private Unordered(List<GrammarRule> members, GrammarRule separator, BitSet required, boolean ordersRequired, BitSet unwritten) {
+        private Unordered(
+                List<GrammarRule> members,
+                GrammarRule separator,
+                BitSet required,
+                boolean ordersRequired,
+                BitSet unwritten) {
             this.members = members;
             this.separator = separator;
             this.required = required;
@@ -183,7 +188,8 @@ public abstract sealed class GrammarRule {
      *
      * @param ordersRequired whether those keep their order among themselves
      */
-    static GrammarRule unordered(List<GrammarRule> members, IntPredicate required, boolean ordersRequired, GrammarRule separator) {
+    static GrammarRule unordered(
+            List<GrammarRule> members, IntPredicate required, boolean ordersRequired, GrammarRule separator) {
         var all = new BitSet();
         all.set(0, members.size());
         var needed = new BitSet();

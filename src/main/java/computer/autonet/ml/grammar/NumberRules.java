@@ -82,7 +82,8 @@ final class NumberRules {
             // A tiny negative number begins like -0, which is valid wherever 0 is.
             BigInteger least = high.negate().max(integer ? BigInteger.ONE : BigInteger.ZERO);
             signs.add(sequence(
-                    literal("-"), magnitudes(least, low.negate(), scale, low.negate().equals(open))));
+                    literal("-"),
+                    magnitudes(least, low.negate(), scale, low.negate().equals(open))));
         }
         return Optional.of(choice(signs));
     }
@@ -144,7 +145,9 @@ final class NumberRules {
         GrammarRule next;
         if (fromZero && high.equals("9" + nines) && (passesHigh || length == whole)) {
             next = whole > 0
-                    ? sequence(DIGIT.times(whole, whole), digits(low.substring(whole), high.substring(whole), 0, passesHigh))
+                    ? sequence(
+                            DIGIT.times(whole, whole),
+                            digits(low.substring(whole), high.substring(whole), 0, passesHigh))
                     : sequence(DIGIT, MORE_DIGITS);
         } else if (first == last) {
             next = sequence(range(first, first), digits(low.substring(1), high.substring(1), whole - 1, passesHigh));

@@ -130,7 +130,8 @@ final class ChoiceSearch {
     /** The log probability that the answer ends here. A token that goes on to another choice does not end it. */
     private double ending(List<Branch> branches, Logprobs logprobs) {
         Set<Integer> continuing = new HashSet<>();
-        branches.forEach(branch -> continuing.add(branch.path.get(current.path.size()).id()));
+        branches.forEach(
+                branch -> continuing.add(branch.path.get(current.path.size()).id()));
         double[] terms = Arrays.stream(choices.endings())
                 .filter(token -> !continuing.contains(token))
                 .mapToDouble(logprobs::of)
@@ -152,7 +153,9 @@ final class ChoiceSearch {
     }
 
     private double score(double logprob, int at) {
-        return noise.length == 0 ? logprob : logprob * scale + noise[spelling(at).choice()];
+        return noise.length == 0
+                ? logprob
+                : logprob * scale + noise[spelling(at).choice()];
     }
 
     private void consider(Answer answer) {

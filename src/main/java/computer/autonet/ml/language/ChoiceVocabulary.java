@@ -45,9 +45,8 @@ final class ChoiceVocabulary {
 
     synchronized Tokenized tokenize(List<String> texts) {
         if (latest == null || !latest.texts.equals(texts)) {
-            int[] endings = latest == null
-                    ? IntStream.range(0, size).filter(this::ends).toArray()
-                    : latest.endings;
+            int[] endings =
+                    latest == null ? IntStream.range(0, size).filter(this::ends).toArray() : latest.endings;
             latest = new Tokenized(texts, spell(texts), endings);
         }
         return latest;

@@ -178,7 +178,10 @@ final class AnswerColumns implements ResultLayout {
 
     private static JsonNode parse(String text) {
         try {
-            return JsonMappers.JSON.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).readTree(text);
+            return JsonMappers.JSON
+                    .reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                    .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+                    .readTree(text);
         } catch (JsonProcessingException | NumberFormatException e) {
             throw new UserError("ANSWER_INVALID", "the answer is not valid JSON", "simplify the schema", e);
         }

@@ -21,7 +21,9 @@ final class RowIdentities {
                         ? manifest.id().toString()
                         : "",
                 model.function().map(local -> local.function().id().toString()).orElse("")));
-        return model.generates() ? new RowIdentity(function, input -> withGrammarVersion(withoutIdleSeed(input))) : RowIdentity.of(function);
+        return model.generates()
+                ? new RowIdentity(function, input -> withGrammarVersion(withoutIdleSeed(input)))
+                : RowIdentity.of(function);
     }
 
     /** Empty for a built-in network, whose answers are not kept: it serves to try a market out. */

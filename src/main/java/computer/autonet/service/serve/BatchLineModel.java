@@ -177,7 +177,9 @@ final class BatchLineModel implements CompletionModel {
             }
         }
         return market.apply(new Order(
-                request, ids.stream().mapToInt(tokens -> tokens.length).findAny(), Math.max(replyTokens, GenerationJson.maxSearchTokens(request))));
+                request,
+                ids.stream().mapToInt(tokens -> tokens.length).findAny(),
+                Math.max(replyTokens, GenerationJson.maxSearchTokens(request))));
     }
 
     private final class OrderedPrompt implements Prompt {

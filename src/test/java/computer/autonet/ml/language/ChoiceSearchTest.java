@@ -146,7 +146,10 @@ class ChoiceSearchTest {
             int[] prompt = IntStream.concat(IntStream.range(0, 27), random.ints(random.nextInt(1, 7), 0, 256))
                     .toArray();
             prompts.add(new TextGenerator.Prompt(
-                    prompt, GREEDY, Optional.of(new WholeChoices(texts, 99, new TextChoices(texts))), Optional.empty()));
+                    prompt,
+                    GREEDY,
+                    Optional.of(new WholeChoices(texts, 99, new TextChoices(texts))),
+                    Optional.empty()));
         }
         try (TextGenerator generator = TinyLlama.open(folder)) {
             TextGenerator cached = generator.withPrefixCache("");

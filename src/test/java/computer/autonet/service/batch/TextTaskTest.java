@@ -364,9 +364,8 @@ class TextTaskTest {
                 new InputCounts());
         Function<String, List<?>> cells = text -> columns.cells(
                 new InputLines.Line("1", "", Map.of(), 1, ""),
-                List.of(MarketJson.write(MarketJson.object()
-                        .put("text", text.replace('\'', '"'))
-                        .put("finish", "stop"))));
+                List.of(MarketJson.write(
+                        MarketJson.object().put("text", text.replace('\'', '"')).put("finish", "stop"))));
 
         assertThat(cells.apply("{'i': 1742059386114028573, 'x': 0.25, 'more': [0.12345678901234567890123]}")
                         .toString())

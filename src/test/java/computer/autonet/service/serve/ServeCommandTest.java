@@ -155,7 +155,8 @@ class ServeCommandTest {
     void neutralParametersAndContentPartsChangeNothing() throws IOException {
         assertThat(server.answer("/chat/completions", """
                 {'model':'llama','messages':[{'role':'user','content':[{'type':'text','text':'Grüße'}]}],'seed':1,
-                 'max_completion_tokens':12,'frequency_penalty':0.0,'tools':[],'stop':null,'audio':null,'user':'u'}
+                 'max_completion_tokens':12,'frequency_penalty':0.0,'tools':[],'stop':null,'audio':null,'user':'u',
+                 'verbosity':'low','modalities':['text'],'prompt_cache_retention':'24h'}
                 """).get("choices"))
                 .isEqualTo(
                         server.answer("/chat/completions", CHAT + "'seed':1}").get("choices"));
