@@ -112,7 +112,8 @@ class FileInferenceTest {
                 .startsWith("0,2" + ",".repeat(17) + "\"INPUT_INVALID")
                 .endsWith(",1");
         assertThat(table.get(2))
-                .isEqualTo(predict(model, "t.txt", "bad\n\ngood bad").get(2) + ",,'=A1");
+                .isEqualTo(predict(model, "t.jsonl", "{\"text\":\"bad\"}\n\n{\"text\":\"good bad\"}")
+                                .get(2) + ",,'=A1");
         assertThat(ByteBuffer.wrap(data.binaryValue())
                         .order(ByteOrder.LITTLE_ENDIAN)
                         .getFloat())
