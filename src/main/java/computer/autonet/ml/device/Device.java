@@ -2,79 +2,129 @@ package computer.autonet.ml.device;
 
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.BackendSwitchable;
+import computer.autonet.ml.tensor.Batching;
 import computer.autonet.ml.tensor.DecoderOps;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.PageStore;
+import computer.autonet.ml.tensor.Workload;
 import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
+import computer.autonet.port.training.TrainingException;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * An opened OpenCL device. Its results count only after {@link OperatorComparison} has found it exact. Thread-safe: passes run one at
- * a time. Failures of the driver are thrown as {@link DeviceException}.
+ * An opened GPU or other device, as a back end for inference and LoRA. Its results count only after {@link #compare} has found it exact.
+ * Thread-safe: passes run one at a time. Failures of the driver are thrown as {@link DeviceException}.
  *
- * <p>{@link #list} and {@link #open} load the system's drivers, which may replace the JVM's signal handlers.
+ * <p>{@link #list} and {@link #open} load the system's drivers. Those of OpenCL may replace the JVM's signal handlers.
  */
 public final class Device implements Backend, AutoCloseable {
-    /** One part in this many of the memory is left to the driver and the display. */
-    private static final int RESERVED_PART = 8;
-
-    private final DeviceInfo info;
-    private final long usableBytes;
-    private final DeviceQueue queue;
-    private final DeviceMemory memory;
-    private boolean closed;
-
-    Device(DeviceInfo info, String source, String buildOptions, long memoryLimit) {
-        InstalledDevice device = InstalledDevice.all().stream()
-                .filter(installed -> installed.info().index() == info.index())
-                .findFirst()
-                .orElseThrow(() -> new DeviceException(
-                        DeviceException.Kind.NO_DRIVER, "there is no OpenCL device " + info.index()));
-        this.info = info;
-        this.usableBytes = Math.min(memoryLimit, info.memoryBytes() - info.memoryBytes() / RESERVED_PART);
-        this.queue = new DeviceQueue(device, source, buildOptions);
-        this.memory = new DeviceMemory(queue, usableBytes, info.maxBufferBytes());
-    }
-
     /** What a device will compute. Training includes inference. */
     public enum Use {
         INFERENCE,
         TRAINING
     }
 
-    /** Compares the operators of that use with the scalar kernels. */
-    public OperatorComparison compare(Use use) {
-        return OperatorComparison.run(this);
-    }
+    private static final long LARGE_CARD_BYTES = 20L << 30;
+    private static final Batching LARGE_CARD = new Batching(32_768, 8_192, 256, 2_048);
+    private static final Batching SMALL_CARD = new Batching(8_192, 2_048, 64, 512);
 
-    public boolean usesTensorCores() {
-        return false;
-    }
+    /** In inference, attention scores may take one part in this many of the memory, and the pool's slack as much. */
+    private static final int SCRATCH_PART = 64;
 
-    /** The usable memory that no weights and no pages hold. */
-    public synchronized long freeBytes() {
-        return usableBytes - memory.heldBytes();
+    private final DeviceInfo info;
+    private final Driver driver;
+    private final long usableBytes;
+    private final int units;
+    private final DeviceQueue queue;
+    private final DeviceMemory memory;
+    private final Set<DevicePages> stores = ConcurrentHashMap.newKeySet();
+    private volatile boolean tensorCores;
+    private boolean closed;
+
+    Device(DeviceInfo info, DeviceSettings settings) {
+        this.info = info;
+        this.driver = InstalledDevice.of(info).opener().apply(settings);
+        try {
+            this.usableBytes = Math.min(settings.memoryLimit(), driver.usableBytes());
+            this.units = driver.units();
+            this.tensorCores = driver.hasTensorCores();
+        } catch (DeviceException e) {
+            driver.close();
+            throw e;
+        }
+        this.queue = new DeviceQueue(driver);
+        this.memory = new DeviceMemory(queue, usableBytes, info.maxBufferBytes());
     }
 
     /** The devices of NVIDIA's driver, and then those of the OpenCL drivers if they may be loaded. Throws NO_DRIVER if there is none. */
     public static List<DeviceInfo> list(boolean openCl) {
-        if (!openCl) {
-            throw new DeviceException(DeviceException.Kind.NO_DRIVER, "no NVIDIA driver is installed");
-        }
-        return InstalledDevice.all().stream().map(InstalledDevice::info).toList();
+        return InstalledDevice.all(openCl).stream().map(InstalledDevice::info).toList();
     }
 
-    /** Compiles the kernels for a listed device. */
+    /** Opens a listed device. Kernels are compiled on their first use. */
     public static Device open(DeviceInfo info) {
-        return open(info, "", Long.MAX_VALUE);
+        return new Device(info, DeviceSettings.standard());
     }
 
-    /** Opens a device with further options for its compiler, and uses at most {@code memoryLimit} bytes of it. */
-    public static Device open(DeviceInfo info, String buildOptions, long memoryLimit) {
-        return new Device(info, KernelProgram.source(), buildOptions, memoryLimit);
+    /**
+     * Compares the operators of that use with the scalar kernels (KERNEL-14). If they differ or fail with tensor cores, the device gives
+     * those up and is compared again.
+     */
+    public OperatorComparison compare(Use use) {
+        if (tensorCores) {
+            try {
+                OperatorComparison fast = OperatorComparison.run(forComparison(), use);
+                if (fast.exact()) {
+                    return fast;
+                }
+            } catch (DeviceException ignored) {
+                // A failure that is not the tensor cores' own is thrown below.
+            }
+            tensorCores = false;
+        }
+        return OperatorComparison.run(forComparison(), use);
+    }
+
+    /** A view on which small operands take the paths of large ones. */
+    Backend forComparison() {
+        return backend(0, OperatorComparison.MAX_CHUNK, OperatorComparison.UNITS);
+    }
+
+    public boolean usesTensorCores() {
+        return tensorCores;
+    }
+
+    /** The usable memory that no weights and no pages hold. */
+    public synchronized long freeBytes() {
+        return usableBytes - memory.residentBytes();
+    }
+
+    public DeviceInfo info() {
+        return info;
+    }
+
+    @Override
+    public String name() {
+        return "the GPU engine";
+    }
+
+    @Override
+    public boolean supports(Workload workload) {
+        return workload != Workload.OTHER;
+    }
+
+    @Override
+    public Batching batching() {
+        if (!info.type().equals("GPU")) {
+            return Batching.CPU;
+        }
+        return usableBytes >= LARGE_CARD_BYTES ? LARGE_CARD : SMALL_CARD;
     }
 
     /** Whether devices can train and evaluate this model. Loads no driver. */
@@ -88,20 +138,44 @@ public final class Device implements Backend, AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException(manifest + " does not run on a device"));
     }
 
-    /** The device memory that suffices for a supported model. Loads no driver. */
+    /** The device memory that suffices to train a supported model. Loads no driver. */
     public static long requiredBytes(ModelManifest manifest) {
-        DeviceFootprint footprint = footprint(manifest);
-        return footprint.weightBytes() + DeviceMemory.pooledSize(footprint.passBytes());
+        return requiredBytes(footprint(manifest));
     }
 
-    public DeviceInfo info() {
-        return info;
+    private static long requiredBytes(DeviceFootprint model) {
+        return model.weightBytes() + DeviceMemory.pooledSize(model.passBytes());
     }
 
-    /** Throws OUT_OF_MEMORY unless a supported model fits. Needs none of its weights. */
+    private long inferenceBytes(DeviceFootprint model) {
+        return requiredBytes(model) + 2 * scratchBytes();
+    }
+
+    private long scratchBytes() {
+        return Math.min(usableBytes / SCRATCH_PART, (long) Float.BYTES * DecoderOps.MAX_LOGITS);
+    }
+
+    /** Throws OUT_OF_MEMORY unless the training of a supported model fits. Needs none of its weights. */
     public void requireRoom(ModelManifest manifest) {
-        requireAtMost(requiredBytes(manifest), usableBytes, "of device memory");
-        requireAtMost(footprint(manifest).largestTensorBytes(), info.maxBufferBytes(), "in one buffer");
+        requireRoom(footprint(manifest), requiredBytes(manifest));
+    }
+
+    @Override
+    public void requireRoom(DeviceFootprint model) {
+        try {
+            requireRoom(model, inferenceBytes(model));
+        } catch (DeviceException tooLarge) {
+            throw new TrainingException(
+                    TrainingException.Reason.ENGINE_UNAVAILABLE,
+                    String.valueOf(tooLarge.getMessage()),
+                    "use a smaller or quantized model or a --device with more memory, or compute on the CPU",
+                    tooLarge);
+        }
+    }
+
+    private void requireRoom(DeviceFootprint model, long bytes) {
+        requireAtMost(bytes, usableBytes, "of device memory");
+        requireAtMost(model.largestTensorBytes(), info.maxBufferBytes(), "in one buffer");
     }
 
     private void requireAtMost(long needed, long available, String what) {
@@ -113,20 +187,62 @@ public final class Device implements Backend, AutoCloseable {
         }
     }
 
+    @Override
+    public PageStore openPages(PageStore.Shape shape, DeviceFootprint model) {
+        var store = new DevicePages(this, memory, shape, model);
+        stores.add(store);
+        return store;
+    }
+
+    /** What the store's model and the weights and pages of other decoders leave. The weights of an idle encoder can be evicted. */
+    long roomForPages(DevicePages store) {
+        long others = stores.stream()
+                .filter(other -> !other.equals(store))
+                .mapToLong(other -> other.model().weightBytes() + other.heldBytes())
+                .sum();
+        long pass = stores.stream()
+                .mapToLong(open -> inferenceBytes(open.model()) - open.model().weightBytes())
+                .max()
+                .orElse(0);
+        return Math.max(0, usableBytes - store.model().weightBytes() - pass - others);
+    }
+
+    /** Runs {@code free} unless the device has already freed everything. */
+    synchronized void closePages(DevicePages store, Runnable free) {
+        if (stores.remove(store) && !closed) {
+            enterToFree();
+            free.run();
+        }
+    }
+
     /** The same model on this device, if there is room. {@code cpuModel} stays usable. Weights are uploaded on first use. */
     public TrainableModel place(ModelManifest manifest, TrainableModel cpuModel) {
         requireRoom(manifest);
         // One half may keep activations, and the other half is the slack of the pool.
         long spareBytes = (usableBytes - requiredBytes(manifest)) / 2;
-        return (TrainableModel) ((BackendSwitchable<?>) cpuModel).on(backend(spareBytes, DecoderOps.MAX_LOGITS));
+        return (TrainableModel) ((BackendSwitchable<?>) cpuModel).on(backend(spareBytes, DecoderOps.MAX_LOGITS, units));
     }
 
-    /** A view of this device with the limits of {@link DeviceTape} and {@link DeviceOps}, which change no result. */
-    Backend backend(long spareBytes, int maxChunk) {
+    /** A view of this device with other {@link PassLimits}. */
+    Backend backend(long spareBytes, int maxChunk, int fullUnits) {
         return new Backend() {
             @Override
             public <R> R run(Function<Ops<?>, R> pass) {
-                return withTape(spareBytes, tape -> pass.apply(new DeviceOps(tape, maxChunk)));
+                return withTape(limits(), tape -> pass.apply(new DeviceOps(tape, false)));
+            }
+
+            @Override
+            public <R> R infer(Function<Ops<?>, R> pass) {
+                return withTape(limits(), tape -> pass.apply(new DeviceOps(tape, true)));
+            }
+
+            private PassLimits limits() {
+                return new PassLimits(spareBytes, maxChunk, fullUnits, tensorCores);
+            }
+
+            @Override
+            public PageStore openPages(PageStore.Shape shape, DeviceFootprint model) {
+                return Device.this.openPages(shape, model);
             }
 
             @Override
@@ -138,17 +254,28 @@ public final class Device implements Backend, AutoCloseable {
 
     @Override
     public <R> R run(Function<Ops<?>, R> pass) {
-        return backend(0, DecoderOps.MAX_LOGITS).run(pass);
+        return backend(0, DecoderOps.MAX_LOGITS, units).run(pass);
     }
 
-    /** A failed pass frees everything, because an upload of weights may have been lost with it. */
-    synchronized <R> R withTape(long spareBytes, Function<DeviceTape, R> pass) {
+    @Override
+    public <R> R infer(Function<Ops<?>, R> pass) {
+        return withTape(tape -> pass.apply(new DeviceOps(tape, true)));
+    }
+
+    /** A pass with the limits of inference. */
+    <R> R withTape(Function<DeviceTape, R> pass) {
+        return withTape(new PassLimits(scratchBytes(), (int) (scratchBytes() / Float.BYTES), units, tensorCores), pass);
+    }
+
+    /** A failed pass frees all but the pages, because an upload of weights may have been lost with it. */
+    private synchronized <R> R withTape(PassLimits limits, Function<DeviceTape, R> pass) {
         if (closed) {
             throw new DeviceException(DeviceException.Kind.FAILED, info.name() + " is closed");
         }
         try {
-            memory.startPass(spareBytes);
-            R result = pass.apply(new DeviceTape(queue, memory, spareBytes));
+            driver.enter();
+            memory.startPass(limits.spareBytes());
+            R result = pass.apply(new DeviceTape(queue, memory, limits));
             queue.finish();
             memory.endPass();
             return result;
@@ -162,13 +289,23 @@ public final class Device implements Backend, AutoCloseable {
         return queue.counters(memory.heldBytes());
     }
 
+    private void enterToFree() {
+        try {
+            driver.enter();
+        } catch (DeviceException ignored) {
+            // The memory of a failed device goes with its context.
+        }
+    }
+
     /** Frees the device's memory. Models that were placed on it then throw FAILED. */
     @Override
     public synchronized void close() {
         if (!closed) {
             closed = true;
+            enterToFree();
             memory.clear();
-            queue.close();
+            memory.dropAll();
+            driver.close();
         }
     }
 }

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * computes its weights again in the backward step.
  */
 final class DeviceAttention {
+    private static final Program PROGRAM = Program.named("attention");
+
     private final DeviceTape tape;
     private final DeviceTensor queries;
     private final DeviceTensor keys;
@@ -64,8 +66,7 @@ final class DeviceAttention {
             DeviceTensor keys,
             DeviceTensor values,
             int headSize,
-            Sequences sequences,
-            int maxWeights) {
+            Sequences sequences) {
         this.tape = tape;
         this.queries = queries;
         this.keys = keys;
@@ -75,14 +76,14 @@ final class DeviceAttention {
         this.group = queries.columns() / keys.columns();
         this.scale = (float) (1 / Math.sqrt(headSize));
         this.sequences = sequences;
-        this.headsAtOnce = (long) heads * sequences.squares() <= maxWeights ? heads : 1;
+        this.headsAtOnce = (long) heads * sequences.squares() <= tape.limits().maxChunk() ? heads : 1;
         queries.requireShape(sequences.tokens(), group * keys.columns());
         keys.requireShape(sequences.tokens(), heads / group * headSize);
         values.requireShape(keys.rows(), keys.columns());
     }
 
     DeviceTensor apply(@Nullable FloatMatrix bias) {
-        DeviceBuffer starts = bias == null ? null : initialScores(bias);
+        DeviceBuffer starts = bias == null ? null : initialScores(tape, bias, heads, headSize);
         int reach = bias == null ? 0 : bias.columns() / 2;
         DeviceBuffer w = tape.activation(headsAtOnce * sequences.squares());
         DeviceBuffer y = tape.activation(queries.size());
@@ -113,7 +114,8 @@ final class DeviceAttention {
     }
 
     /** Each score's chain starts from its bias, divided by the scale that follows. */
-    private DeviceBuffer initialScores(FloatMatrix bias) {
+    static DeviceBuffer initialScores(DeviceTape tape, FloatMatrix bias, int heads, int headSize) {
+        float scale = (float) (1 / Math.sqrt(headSize));
         if (bias.rows() != heads || bias.columns() % 2 == 0) {
             throw new IllegalArgumentException(
                     "a bias of " + bias.rows() + " x " + bias.columns() + " for " + heads + " heads");
@@ -145,12 +147,22 @@ final class DeviceAttention {
     }
 
     private void forRows(String kernel, int head, List<DeviceBuffer> buffers) {
-        tape.queue().launch(kernel, sequences.tokens(), 1, headsAtOnce, layout(head, sequences.rows()), scale, buffers);
+        tape.queue()
+                .launch(
+                        PROGRAM,
+                        kernel,
+                        sequences.tokens(),
+                        1,
+                        headsAtOnce,
+                        layout(head, sequences.rows()),
+                        scale,
+                        buffers);
     }
 
     private void forTiles(String kernel, int head, int columns, int products, @Nullable Object... arguments) {
         tape.queue()
                 .launch(
+                        PROGRAM,
                         kernel,
                         DeviceQueue.tiles(columns),
                         sequences.tileCount(),

@@ -1,12 +1,12 @@
 package computer.autonet.ml.device;
 
-/** A failure of an OpenCL driver or device. The message is the cause alone; the same work can still run on the CPU. */
+/** A failure of a driver or device. The message is the cause alone; the same work can still run on the CPU. */
 public final class DeviceException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /** What went wrong. */
     public enum Kind {
-        /** There is no OpenCL library, driver or device. */
+        /** There is no library, driver or device. */
         NO_DRIVER,
         /** The work does not fit the device's memory. */
         OUT_OF_MEMORY,

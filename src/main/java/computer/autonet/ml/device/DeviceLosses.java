@@ -35,9 +35,9 @@ final class DeviceLosses {
     }
 
     /** The logits exist for one chunk of rows at a time. The backward step finds the last chunk's, and computes the others again. */
-    static DeviceTensor tokenLosses(DeviceTape tape, DeviceTensor x, FrozenMatrix head, int[] labels, int maxLogits) {
+    static DeviceTensor tokenLosses(DeviceTape tape, DeviceTensor x, FrozenMatrix head, int[] labels) {
         int classes = head.rows();
-        int chunk = Math.min(x.rows(), Math.max(1, maxLogits / classes));
+        int chunk = Math.min(x.rows(), Math.max(1, tape.limits().maxChunk() / classes));
         int last = (x.rows() - 1) / chunk * chunk;
         var layer = DeviceLinear.of(tape, head);
         DeviceBuffer table = labelTable(tape, x, labels, classes);
@@ -45,7 +45,7 @@ final class DeviceLosses {
         DeviceBuffer errors = tape.activation(chunk * classes);
         Consumer<Integer> forward = first -> {
             int rows = Math.min(chunk, x.rows() - first);
-            layer.forward(x, first, rows, null, errors);
+            layer.forward(x, first, rows, null, errors, Output.PLAIN);
             tape.queue().forRows("cross_entropy", rows, classes, first, table, errors, errors, terms);
         };
         for (int first = 0; first <= last; first += chunk) {

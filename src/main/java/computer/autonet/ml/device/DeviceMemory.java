@@ -31,7 +31,7 @@ final class DeviceMemory {
         void free(long buffer);
     }
 
-    /** A frozen weight, in a format of {@code FrozenRows}. */
+    /** A frozen weight, in a format of {@code FrozenRows} unless it is quantized. */
     record Weight(DeviceBuffer buffer, int format) {}
 
     private final Allocator allocator;
@@ -47,6 +47,9 @@ final class DeviceMemory {
 
     /** The last pass of each weight, from the least recently used on. */
     private final Map<Weight, Long> lastUse = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** Buffers that outlive passes and are never evicted. */
+    private final Set<DeviceBuffer> held = new HashSet<>();
 
     private long pass;
     private long slackBytes;
@@ -68,6 +71,34 @@ final class DeviceMemory {
 
     long heldBytes() {
         return heldBytes;
+    }
+
+    /** The part of {@link #heldBytes} that is not the pool's. */
+    long residentBytes() {
+        return heldBytes - idleBytes - leasedBytes;
+    }
+
+    /** A buffer that stays until it is dropped. */
+    DeviceBuffer hold(long bytes) {
+        var buffer = new DeviceBuffer(allocate(bytes), bytes);
+        held.add(buffer);
+        return buffer;
+    }
+
+    /** Frees a buffer of {@link #hold}, even on a device that has failed. */
+    void drop(DeviceBuffer buffer) {
+        if (held.remove(buffer)) {
+            heldBytes -= buffer.bytes();
+            try {
+                allocator.free(buffer.end());
+            } catch (DeviceException ignored) {
+                // The buffer is gone anyway, and the next command reports the failure.
+            }
+        }
+    }
+
+    void dropAll() {
+        List.copyOf(held).forEach(this::drop);
     }
 
     /** A buffer for {@code count} 32-bit values with undefined content, until it is released or the pass ends. */
@@ -148,7 +179,7 @@ final class DeviceMemory {
         }
     }
 
-    /** Frees everything, even on a device that has failed. */
+    /** Frees the pool and the weights, even on a device that has failed. */
     void clear() {
         List.copyOf(leased).forEach(this::release);
         while (!idle.isEmpty() || !lastUse.isEmpty()) {

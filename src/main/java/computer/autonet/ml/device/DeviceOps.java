@@ -7,6 +7,7 @@ import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.RotaryAngles;
 import computer.autonet.ml.tensor.SlidingWindow;
+import computer.autonet.ml.tensor.TransformerOps;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,14 +23,16 @@ final class DeviceOps implements Ops<DeviceTensor>, DecoderOps<DeviceTensor> {
     private final DeviceTape tape;
     private final DeviceQueue queue;
     private final DeviceGradients gradients;
-    private final int maxChunk;
+    private final TransformerOps<DeviceTensor> transformer;
+    private final boolean inference;
 
-    /** Logits and attention weights of more than {@code maxChunk} values are computed in parts. */
-    DeviceOps(DeviceTape tape, int maxChunk) {
+    /** @param inference whether the pass has no gradients, so that it can fuse steps and free each layer's tensors */
+    DeviceOps(DeviceTape tape, boolean inference) {
         this.tape = tape;
         this.queue = tape.queue();
         this.gradients = new DeviceGradients(tape);
-        this.maxChunk = maxChunk;
+        this.inference = inference;
+        this.transformer = inference ? new DeviceTransformerOps(this, tape) : () -> this;
     }
 
     @Override
@@ -44,6 +47,9 @@ final class DeviceOps implements Ops<DeviceTensor>, DecoderOps<DeviceTensor> {
 
     @Override
     public DeviceTensor parameter(FloatMatrix values) {
+        if (inference) {
+            throw new IllegalStateException("a pass of inference has no parameters");
+        }
         DeviceTensor parameter = fromHost(values, true, tape::input);
         gradients.add(parameter);
         return parameter;
@@ -59,10 +65,6 @@ final class DeviceOps implements Ops<DeviceTensor>, DecoderOps<DeviceTensor> {
                 matrix::values);
     }
 
-    private DeviceBuffer frozenRow(float[] values, int columns) {
-        return tape.weight(new FloatMatrix(1, columns, values).values());
-    }
-
     @Override
     public DeviceTensor linear(DeviceTensor x, DeviceTensor weight, @Nullable DeviceTensor bias) {
         if (bias != null) {
@@ -70,7 +72,7 @@ final class DeviceOps implements Ops<DeviceTensor>, DecoderOps<DeviceTensor> {
         }
         var layer = DeviceLinear.of(tape, weight);
         DeviceBuffer y = tape.activation(Math.multiplyExact(x.rows(), weight.rows()));
-        layer.forward(x, 0, x.rows(), bias == null ? null : bias.buffer(), y);
+        layer.forward(x, 0, x.rows(), bias == null ? null : bias.buffer(), y, Output.PLAIN);
         List<DeviceTensor> operands = bias == null ? List.of(x, weight) : List.of(x, weight, bias);
         return tape.record(x.rows(), weight.rows(), y, operands, dy -> {
             if (x.needsGradient()) {
@@ -87,9 +89,14 @@ final class DeviceOps implements Ops<DeviceTensor>, DecoderOps<DeviceTensor> {
 
     @Override
     public DeviceTensor project(DeviceTensor x, FrozenMatrix weight, float @Nullable [] bias) {
+        if (!x.needsGradient()) {
+            try (var projections = new DeviceProjections(tape, x)) {
+                return projections.apply(weight, bias, Output.PLAIN);
+            }
+        }
         var layer = DeviceLinear.of(tape, weight);
         DeviceBuffer y = tape.activation(Math.multiplyExact(x.rows(), weight.rows()));
-        layer.forward(x, 0, x.rows(), bias == null ? null : frozenRow(bias, weight.rows()), y);
+        layer.forward(x, 0, x.rows(), bias == null ? null : tape.row(bias, weight.rows()), y, Output.PLAIN);
         return tape.record(
                 x.rows(), weight.rows(), y, List.of(x), dy -> layer.addInputGradient(dy, 0, x.rows(), x.sum()));
     }
@@ -125,9 +132,14 @@ final class DeviceOps implements Ops<DeviceTensor>, DecoderOps<DeviceTensor> {
 
     private DeviceTensor activate(String kernel, DeviceTensor x) {
         DeviceBuffer y = tape.activation(x.size());
-        DeviceBuffer slope = tape.activation(x.size());
+        DeviceBuffer slope = forGradient(x, x.size());
         queue.forElements(kernel, x.size(), x.buffer(), y, slope);
         return unary(x, y, dy -> queue.forElements("multiply", x.size(), 1, 1f, slope, 0, dy));
+    }
+
+    /** A buffer that only the backward step of an operator on {@code x} reads; null if there will be none. */
+    private @Nullable DeviceBuffer forGradient(DeviceTensor x, int size) {
+        return x.needsGradient() ? tape.activation(size) : null;
     }
 
     /** Records an operator whose backward step turns the gradient of {@code y} into that of {@code x} in place. */
@@ -170,7 +182,7 @@ final class DeviceOps implements Ops<DeviceTensor>, DecoderOps<DeviceTensor> {
         gain.requireShape(1, x.columns());
         bias.requireShape(1, x.columns());
         DeviceBuffer y = tape.activation(x.size());
-        DeviceBuffer moments = tape.activation(2 * x.rows());
+        DeviceBuffer moments = forGradient(x, 2 * x.rows());
         queue.forRows(
                 "layer_norm", x.rows(), x.columns(), epsilon, gain.buffer(), bias.buffer(), x.buffer(), y, moments);
         return unary(
@@ -181,9 +193,9 @@ final class DeviceOps implements Ops<DeviceTensor>, DecoderOps<DeviceTensor> {
 
     @Override
     public DeviceTensor rmsNorm(DeviceTensor x, float[] gain, float epsilon) {
-        DeviceBuffer gains = frozenRow(gain, x.columns());
+        DeviceBuffer gains = tape.row(gain, x.columns());
         DeviceBuffer y = tape.activation(x.size());
-        DeviceBuffer inverses = tape.activation(x.rows());
+        DeviceBuffer inverses = forGradient(x, x.rows());
         queue.forRows("rms_norm", x.rows(), x.columns(), epsilon, gains, x.buffer(), y, inverses);
         return unary(
                 x, y, dy -> queue.forRows("rms_norm_back", x.rows(), x.columns(), gains, x.buffer(), inverses, dy));
@@ -208,9 +220,43 @@ final class DeviceOps implements Ops<DeviceTensor>, DecoderOps<DeviceTensor> {
             int heads,
             int[] lengths,
             @Nullable FloatMatrix bias) {
+        if (inference) {
+            return attend(queries, keys, values, heads, lengths, bias);
+        }
         var sequences = DeviceAttention.Sequences.of(tape, lengths, false);
-        return new DeviceAttention(tape, queries, keys, values, queries.columns() / heads, sequences, maxChunk)
-                .apply(bias);
+        return new DeviceAttention(tape, queries, keys, values, queries.columns() / heads, sequences).apply(bias);
+    }
+
+    /** Attention that keeps no weights. */
+    private DeviceTensor attend(
+            DeviceTensor queries,
+            DeviceTensor keys,
+            DeviceTensor values,
+            int heads,
+            int[] lengths,
+            @Nullable FloatMatrix bias) {
+        int headSize = queries.columns() / heads;
+        var tasks = new AttentionTasks(
+                tape, AttentionTasks.Kind.TILES, new AttentionTasks.Layer(heads, 1, headSize, NO_WINDOW));
+        int rows = 0;
+        for (int length : lengths) {
+            tasks.addWhole(rows, length);
+            rows += length;
+        }
+        for (DeviceTensor operand : List.of(queries, keys, values)) {
+            operand.requireShape(rows, heads * headSize);
+        }
+        DeviceBuffer y = tape.activation(queries.size());
+        DeviceBuffer starts = bias == null ? null : DeviceAttention.initialScores(tape, bias, heads, headSize);
+        tasks.run(
+                queries.buffer(),
+                keys.buffer(),
+                values.buffer(),
+                null,
+                y,
+                starts,
+                bias == null ? 0 : bias.columns() / 2);
+        return tape.result(rows, queries.columns(), y);
     }
 
     @Override
@@ -220,7 +266,7 @@ final class DeviceOps implements Ops<DeviceTensor>, DecoderOps<DeviceTensor> {
             throw unsupported("sliding window");
         }
         var sequences = DeviceAttention.Sequences.of(tape, lengths, true);
-        return new DeviceAttention(tape, queries, keys, values, headSize, sequences, maxChunk).apply(null);
+        return new DeviceAttention(tape, queries, keys, values, headSize, sequences).apply(null);
     }
 
     @Override
@@ -253,7 +299,7 @@ final class DeviceOps implements Ops<DeviceTensor>, DecoderOps<DeviceTensor> {
 
     @Override
     public DeviceTensor tokenLosses(DeviceTensor x, FrozenMatrix head, int[] labels) {
-        return DeviceLosses.tokenLosses(tape, x, head, labels, maxChunk);
+        return DeviceLosses.tokenLosses(tape, x, head, labels);
     }
 
     @Override
@@ -275,6 +321,11 @@ final class DeviceOps implements Ops<DeviceTensor>, DecoderOps<DeviceTensor> {
     @Override
     public float[] gradient(DeviceTensor parameter) {
         return gradients.of(parameter);
+    }
+
+    @Override
+    public TransformerOps<DeviceTensor> transformer() {
+        return transformer;
     }
 
     @Override
@@ -306,6 +357,6 @@ final class DeviceOps implements Ops<DeviceTensor>, DecoderOps<DeviceTensor> {
 
     /** A family that uses such an operator declares no device footprint, so its models stay on the CPU. */
     private static UnsupportedOperationException unsupported(String operator) {
-        return new UnsupportedOperationException("the OpenCL engine has no " + operator);
+        return new UnsupportedOperationException("the GPU engine has no " + operator);
     }
 }

@@ -18,9 +18,6 @@ import java.util.function.Supplier;
  * unwinds. A gradient is released after its step, and uploads stay until the pass ends.
  */
 final class DeviceTape {
-    /** Frozen matrices are encoded in pieces of about this size, so that the heap needs no second copy. */
-    private static final int PIECE_BYTES = 1 << 20;
-
     /** A backward step, which needs only the activations below {@code depth}. */
     private record Step(DeviceTensor result, int depth, Consumer<DeviceBuffer> backward) {}
 
@@ -30,13 +27,18 @@ final class DeviceTape {
     private final List<DeviceBuffer> activations = new ArrayList<>();
     private final IdentityHashMap<float[], DeviceBuffer> inputs = new IdentityHashMap<>();
     private final Map<IntBuffer, DeviceBuffer> tables = new HashMap<>();
+    private final PassLimits limits;
     private long spareBytes;
 
-    /** Keeps up to {@code spareBytes} of activations that could be recomputed. */
-    DeviceTape(DeviceQueue queue, DeviceMemory memory, long spareBytes) {
+    DeviceTape(DeviceQueue queue, DeviceMemory memory, PassLimits limits) {
         this.queue = queue;
         this.memory = memory;
-        this.spareBytes = spareBytes;
+        this.limits = limits;
+        this.spareBytes = limits.spareBytes();
+    }
+
+    PassLimits limits() {
+        return limits;
     }
 
     DeviceQueue queue() {
@@ -55,6 +57,13 @@ final class DeviceTape {
         DeviceBuffer buffer = memory.lease(size);
         activations.add(buffer);
         return buffer;
+    }
+
+    /** Releases a buffer early if it is an activation. Only a pass without gradients may call it. */
+    void discard(DeviceBuffer buffer) {
+        if (activations.remove(buffer)) {
+            memory.release(buffer);
+        }
     }
 
     /** A copy that kernels may overwrite. */
@@ -89,17 +98,21 @@ final class DeviceTape {
                 .buffer();
     }
 
+    /** A {@link #weight} that must have this length. */
+    DeviceBuffer row(float[] values, int columns) {
+        if (values.length != columns) {
+            throw new IllegalArgumentException(values.length + " values for " + columns + " columns");
+        }
+        return weight(values);
+    }
+
     DeviceMemory.Weight weight(FrozenMatrix matrix) {
-        return memory.findWeight(matrix).orElseGet(() -> {
-            var rows = new FrozenRows(matrix);
-            long rowBytes = rows.bytesPerRow();
-            int piece = Math.max(1, PIECE_BYTES / rows.bytesPerRow());
-            return memory.addWeight(matrix, matrix.rows() * rowBytes, rows.format(), buffer -> {
-                for (int row = 0; row < matrix.rows(); row += piece) {
-                    queue.write(buffer, row * rowBytes, rows.encode(row, Math.min(matrix.rows(), row + piece)));
-                }
-            });
-        });
+        return memory.findWeight(matrix).orElseGet(() -> WeightUpload.of(matrix, queue, memory));
+    }
+
+    /** The result of an operator without a gradient. */
+    DeviceTensor result(int rows, int columns, DeviceBuffer result) {
+        return record(rows, columns, result, List.of(), dy -> {});
     }
 
     /** Records an operator. {@code backward} gets the gradient of the result, and may overwrite it or pass it on. */

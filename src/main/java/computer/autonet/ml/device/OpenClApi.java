@@ -154,7 +154,7 @@ final class OpenClApi {
             int blocking,
             long offset,
             long size,
-            float[] target,
+            Pointer target,
             int waits,
             long waitList,
             long event);

@@ -33,36 +33,14 @@ final class OperatorSample<T> {
             "tokenLosses",
             "recomputed");
 
-    private static final float[] EDGE_VALUES = {
-        0f,
-        -0f,
-        Float.MIN_VALUE,
-        -Float.MIN_NORMAL,
-        Float.MAX_VALUE,
-        Float.POSITIVE_INFINITY,
-        Float.NEGATIVE_INFINITY,
-        Float.NaN,
-        1,
-        -50,
-        2
-    };
+    /** Those that inference uses. {@link InferenceSample} has the products with frozen weights. */
+    static final List<String> FORWARD_OPERATORS = OPERATORS.stream()
+            .filter(operator -> !List.of("project", "tokenLosses", "crossEntropy", "squaredError")
+                    .contains(operator))
+            .toList();
 
     /** Just over a tile. */
     private static final int MAX_HEAD_SIZE = 35;
-
-    /** The kinds of operands. Most faults of a device show only outside the ordinary ones. */
-    enum Values {
-        ORDINARY,
-        /** Large enough to saturate exponentials. */
-        PEAKED,
-        /** Their products are subnormal. */
-        UNDERFLOWING,
-        SUBNORMAL,
-        /** Their products are zeros of both signs. */
-        ZEROS,
-        /** Some rows have an infinity, a NaN or another extreme. */
-        EDGES
-    }
 
     /** The size of a product with at least two rows. Other operators derive theirs from it. */
     record Size(int rows, int outputs, int inputs) {}
@@ -70,24 +48,29 @@ final class OperatorSample<T> {
     private final Ops<T> ops;
     private final DecoderOps<T> decoder;
     private final Size size;
-    private final Values kind;
+    private final SampleValues kind;
+    private final boolean gradients;
     private final SplittableRandom random;
     private final List<T> parameters = new ArrayList<>();
 
-    private OperatorSample(Ops<T> ops, Size size, Values kind) {
+    private OperatorSample(Ops<T> ops, Size size, SampleValues kind, boolean gradients) {
         this.ops = ops;
         this.decoder = ops.decoder();
         this.size = size;
         this.kind = kind;
+        this.gradients = gradients;
         this.random = new SplittableRandom(size.rows());
     }
 
-    /** The operator's values, and then the gradient of each operand. */
-    static <T> List<float[]> results(Ops<T> ops, String operator, Size size, Values kind) {
-        var sample = new OperatorSample<>(ops, size, kind);
+    /** The operator's values, and then the gradient of each operand if those are wanted. */
+    static <T> List<float[]> results(Ops<T> ops, String operator, Size size, SampleValues kind, boolean gradients) {
+        var sample = new OperatorSample<>(ops, size, kind, gradients);
         List<float[]> results = new ArrayList<>();
         List<T> variants = sample.variants(operator);
         variants.forEach(y -> results.add(ops.values(y).clone()));
+        if (!gradients) {
+            return results;
+        }
         T sum = variants.stream().reduce((a, b) -> ops.add(a, b, 1)).orElseThrow();
         ops.backward(sum, sample.matrix(1, results.get(0).length).values());
         sample.parameters.forEach(parameter -> results.add(ops.gradient(parameter)));
@@ -108,8 +91,8 @@ final class OperatorSample<T> {
             case "project" -> {
                 T x = operand();
                 yield List.of(
-                        decoder.project(x, frozen(OperatorSample::toBf16), null),
-                        decoder.project(x, frozen(OperatorSample::toF16), null),
+                        decoder.project(x, frozen(SampleValues::toBf16), null),
+                        decoder.project(x, frozen(SampleValues::toF16), null),
                         decoder.project(
                                 x,
                                 frozen(UnaryOperator.identity()),
@@ -140,7 +123,7 @@ final class OperatorSample<T> {
             case "squaredError" ->
                 List.of(ops.squaredError(parameter(rows, 1), matrix(1, rows).values()));
             case "tokenLosses" ->
-                List.of(decoder.tokenLosses(operand(), frozen(OperatorSample::toBf16), indices(rows, 0, outputs)));
+                List.of(decoder.tokenLosses(operand(), frozen(SampleValues::toBf16), indices(rows, 0, outputs)));
             case "recomputed" -> {
                 T x = operand();
                 yield List.of(decoder.recomputed(() -> ops.reshape(ops.add(x, ops.relu(x), 2), rows)));
@@ -182,7 +165,7 @@ final class OperatorSample<T> {
     }
 
     private T parameter(int rows, int columns) {
-        T parameter = ops.parameter(matrix(rows, columns));
+        T parameter = gradients ? ops.parameter(matrix(rows, columns)) : ops.constant(matrix(rows, columns));
         parameters.add(parameter);
         return parameter;
     }
@@ -192,38 +175,10 @@ final class OperatorSample<T> {
     }
 
     private FrozenMatrix frozen(UnaryOperator<Float> rounding) {
-        return new FrozenMatrix(size.outputs(), size.inputs(), (row, target, offset) -> {
-            float[] values = matrix(1, size.inputs()).values();
-            for (int i = 0; i < values.length; i++) {
-                target[offset + i] = rounding.apply(values[i]);
-            }
-        });
-    }
-
-    private static float toBf16(float value) {
-        return Float.intBitsToFloat(Float.floatToIntBits(value) & 0xFFFF0000);
-    }
-
-    /** Any value becomes one that F16 holds, of a magnitude from subnormal to 1. */
-    private static float toF16(float value) {
-        int bits = Float.floatToIntBits(value);
-        int exponent = Math.max(0, ((bits >>> 11) & 31) - 18);
-        return Math.scalb((float) (bits % 2_048), exponent - 24);
+        return kind.frozen(size.outputs(), size.inputs(), rounding, random);
     }
 
     private FloatMatrix matrix(int rows, int columns) {
-        FloatMatrix matrix = FloatMatrix.uniform(rows, columns, 1, random);
-        float[] x = matrix.values();
-        for (int i = 0; i < x.length; i++) {
-            x[i] = switch (kind) {
-                case ORDINARY -> x[i];
-                case PEAKED -> x[i] * 70;
-                case UNDERFLOWING -> x[i] * 0x1p-66f;
-                case SUBNORMAL -> random.nextInt(8) == 0 ? x[i] : x[i] * 0x1p-128f;
-                case ZEROS -> x[i] * (random.nextBoolean() ? 0 : 0x1p-100f);
-                case EDGES -> random.nextInt(2 * columns) == 0 ? EDGE_VALUES[random.nextInt(EDGE_VALUES.length)] : x[i];
-            };
-        }
-        return matrix;
+        return kind.matrix(rows, columns, random);
     }
 }

@@ -1,6 +1,5 @@
 package computer.autonet.ml.device;
 
-import computer.autonet.ml.tensor.DecoderOps;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.cpu.CpuOps;
 import java.time.Duration;
@@ -32,11 +31,11 @@ public record ProductSpeed(double deviceGflops, double cpuGflops) {
     /** Times only the device. */
     public static double gflopsOf(Device device) {
         FloatMatrix x = operand(ROWS);
-        return device.withTape(0, tape -> {
-            var ops = new DeviceOps(tape, DecoderOps.MAX_LOGITS);
+        return device.withTape(tape -> {
+            var ops = new DeviceOps(tape, true);
             var layer = DeviceLinear.of(tape, ops.constant(operand(OUTPUTS)));
             DeviceBuffer y = tape.activation(ROWS * OUTPUTS);
-            return gflops(() -> layer.forward(ops.constant(x), 0, ROWS, null, y), tape.queue()::finish);
+            return gflops(() -> layer.forward(ops.constant(x), 0, ROWS, null, y, Output.PLAIN), tape.queue()::finish);
         });
     }
 

@@ -1,4 +1,4 @@
-// Attention as tiled products. A launch covers the query heads from `first_head` on, along axis 2. For each of them the weights are
+// Attention with gradients, as tiled products. A launch covers the query heads from `first_head` on, along axis 2. For each of them the weights are
 // `squares` values: a square matrix for each sequence.
 
 // A row, or the first row of a tile.
@@ -22,11 +22,6 @@ typedef struct {
 #define KEY(row, head) ((place.sequence_row + (row)) * KEY_WIDTH + (first_head + (head)) / group * head_size)
 #define WEIGHT(row, head) ((head) * squares + place.square + (row) * place.length)
 
-INLINE float4 biases(global const float *centre, int reach, int offset) {
-    int4 at = clamp(offset + (int4) (0, 1, 2, 3), (int4) (-reach), (int4) (reach));
-    return (float4) (centre[at.x], centre[at.y], centre[at.z], centre[at.w]);
-}
-
 // w = bias + queries keys'. The bias is null or [heads, 2 reach + 1].
 KERNEL attention_scores(LAYOUT, global const float *queries, global const float *keys, global const float *bias, int reach,
                         global float *w) {
@@ -40,16 +35,13 @@ KERNEL attention_scores(LAYOUT, global const float *queries, global const float 
     if (bias) {
         global const float *centre = bias + (first_head + head) * (2 * reach + 1) + reach;
         int offset = first + PATCH_COLUMN - top - PATCH_ROW;
-        sums.r0 = biases(centre, reach, offset);
-        sums.r1 = biases(centre, reach, offset - 1);
-        sums.r2 = biases(centre, reach, offset - 2);
-        sums.r3 = biases(centre, reach, offset - 3);
+        EACH(i, 4) sums.rows[i] = biases(centre, reach, offset - i, 1);
     }
     store_patch(multiply_tile(sums, left, right, head_size, staged), w, WEIGHT(top, head) + first, place.length, rows, columns);
 }
 
 KERNEL attention_softmax(LAYOUT, float scale, global float *w) {
-    local float parts[LANES];
+    ROW_PARTS;
     Place place = places[GROUP(0)];
     int visible = VISIBLE_KEYS, multiplied = MULTIPLIED_KEYS;
     global float *x = w + WEIGHT(place.position, GROUP(2));
@@ -62,7 +54,7 @@ KERNEL attention_softmax(LAYOUT, float scale, global float *w) {
 
 // Turns the gradient of the weights into that of the scores.
 KERNEL attention_softmax_back(LAYOUT, float scale, global const float *w, global float *dw) {
-    local float parts[4];
+    ROW_PARTS;
     Place place = places[GROUP(0)];
     int visible = VISIBLE_KEYS, multiplied = MULTIPLIED_KEYS, at = WEIGHT(place.position, GROUP(2));
     COLUMNS(multiplied) dw[at + j] *= w[at + j];

@@ -133,7 +133,7 @@ class DeviceModelsTest {
         DriverJvm.run(OpenClDriver.POCL, info -> {
             for (Variant variant : variants()) {
                 long estimate = Device.requiredBytes(variant.design().manifest());
-                try (var device = Device.open(info, "", estimate)) {
+                try (var device = TestDevices.limited(info, estimate)) {
                     assertSameResults(device, variant);
                     assertThat(device.counters().heldBytes()).isBetween(estimate / 3, estimate);
                 }
@@ -145,7 +145,7 @@ class DeviceModelsTest {
     void tooLittleMemoryIsRefusedWithItsCauseAndLeavesTheDeviceUsable() throws Exception {
         DriverJvm.run(OpenClDriver.POCL, info -> {
             Variant large = variants().get(0);
-            var device = Device.open(info, "", 1 << 20);
+            var device = TestDevices.limited(info, 1 << 20);
 
             assertThatThrownBy(() -> device.requireRoom(large.design().manifest()))
                     .hasMessageMatching("the model needs \\d+ MiB of device memory, and .+ offers 1");

@@ -3,11 +3,13 @@ package computer.autonet.ml.device;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.ml.device.OperatorComparison.Case;
 import computer.autonet.ml.device.OperatorSample.Size;
-import computer.autonet.ml.device.OperatorSample.Values;
 import computer.autonet.testkit.OpenClDriver;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -20,9 +22,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DeviceOperatorsTest {
     private static final String PROBE = """
             KERNEL probe(int size, global float *a, global float *b) {
-                EACH_ELEMENT;
-                b[i] = quotient(a[i], b[i]);
-                a[i] = inverse_root(a[i]);
+                EACH_ELEMENT {
+                    b[i] = quotient(a[i], b[i]);
+                    a[i] = inverse_root(a[i]);
+                }
             }
             """;
 
@@ -35,7 +38,11 @@ class DeviceOperatorsTest {
                 "rmsNorm"),
         ROOT("float inverse_root(float x) {", "float inverse_root(float x) { return 1 / sqrt(x);", "rmsNorm"),
         FMAX("x < least ? least : x", "fmax(x, least)", "crossEntropy"),
-        PADDING("LEFT_PADDING as_float(0x80000000)", "LEFT_PADDING 0.0f", "project");
+        PADDING("LEFT_PADDING as_float(0x80000000)", "LEFT_PADDING 0.0f", "project"),
+        ACROSS_HEADS_AND_TILES("chained + i / stages", "chained + i % chained", "causalAttention"),
+        UNSEEN_KEYS("if ((uint) (newest + i - p) < (uint) window)", "if (newest + i >= p)", "cachedAttention"),
+        LAST_OF_A_TIE("other < token", "other > token", "nextTokens"),
+        LOST_NAN("isnan(values[i]) ? INFINITY : values[i]", "isnan(values[i]) ? highest : values[i]", "int4Product");
 
         private final String right;
         private final String wrong;
@@ -49,32 +56,57 @@ class DeviceOperatorsTest {
     }
 
     private static Device changed(DeviceInfo info, String right, String wrong) {
-        assertThat(KernelProgram.source()).contains(right);
-        return new Device(info, KernelProgram.source().replace(right, wrong), "", Long.MAX_VALUE);
+        return TestDevices.changed(info, right, wrong, false);
     }
 
     /** One operator's part of the comparison, which saves compiling the other kernels. */
     private static void assertRefused(Device device, String operator) {
-        var result = OperatorComparison.run(
-                device.backend(0, OperatorComparison.MAX_CHUNK),
-                List.of(operator),
-                OperatorComparison.SIZES,
-                List.of(Values.values()));
+        var result = TestDevices.compare(device, sample -> sample.operator().equals(operator));
         System.out.println(result);
         assertThat(result.exact()).isFalse();
         assertThat(result.failedOperators()).containsExactly(operator);
+    }
+
+    private static Case ordinary(String operator, int rows, int outputs, int inputs, boolean gradients) {
+        return new Case(operator, new Size(rows, outputs, inputs), SampleValues.ORDINARY, gradients);
+    }
+
+    @Test
+    void theKernelsForTensorCoresHaveThoseBitsWithEmulatedMma() throws Exception {
+        DriverJvm.run(OpenClDriver.POCL, info -> {
+            try (var device = TestDevices.emulatingMma(info)) {
+                var result =
+                        TestDevices.compare(device, sample -> InferenceSample.PRODUCTS.contains(sample.operator()));
+                assertThat(result.failedOperators()).isEmpty();
+                assertThat(device.usesTensorCores()).isTrue();
+            }
+        });
+    }
+
+    /** Only the largest sums of 8-bit weights reach the bit that these tensor cores lose. */
+    @Test
+    void aCardWhoseTensorCoresDifferRunsThePortableKernels() throws Exception {
+        DriverJvm.run(OpenClDriver.POCL, info -> {
+            String lossy = "#define DOT_VALUE(dot) (fabs(dot) > 16e6f ? as_float(as_uint(dot) & ~1u) : (dot))";
+            try (var device = TestDevices.changed(info, "#define DOT_VALUE(dot) (dot)", lossy, true)) {
+                assertThat(device.compare(Device.Use.INFERENCE).exact()).isTrue();
+                assertThat(device.usesTensorCores()).isFalse();
+            }
+        });
     }
 
     @ParameterizedTest
     @EnumSource(names = {"POCL", "INTEL"})
     void everyOperatorAndGradientHasTheBitsOfTheJavaKernels(OpenClDriver driver) throws Exception {
         DriverJvm.onDevice(driver, device -> {
-            var result = OperatorComparison.run(device);
+            var result = device.compare(Device.Use.TRAINING);
             var speed = ProductSpeed.measure(device, 1);
             System.out.println(device.info() + "\n" + result + "\n" + speed);
 
             assertThat(result.failedOperators()).isEmpty();
-            assertThat(result.differences()).containsOnlyKeys(OperatorSample.OPERATORS);
+            assertThat(result.differences().keySet())
+                    .containsAll(OperatorSample.OPERATORS)
+                    .containsAll(InferenceSample.PRODUCTS);
             assertThat(result.values()).isGreaterThan(11_000_000);
             assertThat(speed.deviceGflops()).isPositive().isFinite();
             assertThat(speed.cpuGflops()).isPositive().isFinite();
@@ -100,9 +132,10 @@ class DeviceOperatorsTest {
                 a[a.length - 1 - i] = edges[i / edges.length];
                 b[a.length - 1 - i] = edges[i % edges.length];
             }
-            try (var device =
-                    new Device(info, "#undef EXACT_DIVIDE\n" + KernelProgram.source() + PROBE, "", Long.MAX_VALUE)) {
-                List<float[]> results = device.withTape(0, tape -> {
+            var probing =
+                    new DeviceSettings(source -> "#undef EXACT_DIVIDE\n" + source + PROBE, "", Long.MAX_VALUE, false);
+            try (var device = new Device(info, probing)) {
+                List<float[]> results = device.withTape(tape -> {
                     List<DeviceBuffer> buffers = List.of(tape.upload(a), tape.upload(b));
                     tape.queue().forElements("probe", a.length, buffers);
                     return buffers.stream()
@@ -130,20 +163,12 @@ class DeviceOperatorsTest {
         });
     }
 
-    /** The changed index is wrong only if one launch covers several heads of a group and several tiles, as in a real model. */
-    @Test
-    void aFaultAcrossGroupedHeadsAndTilesIsRefused() throws Exception {
-        DriverJvm.run(OpenClDriver.POCL, info -> {
-            try (var device = changed(info, "chained + i / stages", "chained + i % chained")) {
-                assertRefused(device, "causalAttention");
-            }
-        });
-    }
-
     @Test
     void aDeviceThatFlushesSubnormalsIsRefused() throws Exception {
         DriverJvm.run(OpenClDriver.POCL, info -> {
-            try (var device = Device.open(info, "-cl-denorms-are-zero", Long.MAX_VALUE)) {
+            try (var device = new Device(
+                    info,
+                    new DeviceSettings(UnaryOperator.identity(), "-cl-denorms-are-zero", Long.MAX_VALUE, false))) {
                 assertRefused(device, "add");
             }
         });
@@ -152,14 +177,14 @@ class DeviceOperatorsTest {
     @Test
     void rusticlIsRefusedAlthoughItsProductsOfOrdinaryValuesAreExact() throws Exception {
         DriverJvm.onDevice(OpenClDriver.RUSTICL, device -> {
-            List<Size> sizes = OperatorComparison.SIZES.subList(0, 3);
-            List<Values> refused = Stream.of(Values.values())
-                    .filter(kind -> !OperatorComparison.run(device, List.of("linear"), sizes, List.of(kind))
+            List<SampleValues> refused = Stream.of(SampleValues.values())
+                    .filter(kind -> !OperatorComparison.run(
+                                    device, List.of(new Case("linear", new Size(17, 16, 15), kind, true)))
                             .exact())
                     .toList();
             System.out.println(refused);
 
-            assertThat(refused).isNotEmpty().doesNotContain(Values.ORDINARY);
+            assertThat(refused).isNotEmpty().doesNotContain(SampleValues.ORDINARY);
         });
     }
 
@@ -167,27 +192,31 @@ class DeviceOperatorsTest {
     void aFailedCompilationIsReportedWithTheCompilersMessage() throws Exception {
         DriverJvm.run(
                 OpenClDriver.POCL,
-                info -> assertThatThrownBy(() -> changed(info, "copysign", "no_such_function"))
+                info -> assertThatThrownBy(() -> assertRefused(changed(info, "copysign", "no_such_function"), "add"))
                         .isInstanceOf(DeviceException.class)
                         .hasMessageContainingAll("could not compile the kernels", "no_such_function"));
     }
 
-    /** The second comparison takes the paths of long sequences. Buffers have their exact sizes, so that no overrun is hidden. */
+    /** The last cases take the paths of long sequences. Buffers have their exact sizes, so that no overrun is hidden. */
     @Test
     void oclgrindFindsNoRaceAndNoInvalidAccess() throws Exception {
         String findings = DriverJvm.run(OpenClDriver.OCLGRIND, info -> {
             var unrounded = new DeviceInfo(info.index(), "", "", "", "", "", info.memoryBytes(), 0);
             try (var device = Device.open(unrounded)) {
-                List<Values> ordinary = List.of(Values.ORDINARY);
-                assertThat(OperatorComparison.run(
-                                        device, OperatorSample.OPERATORS, List.of(new Size(5, 34, 67)), ordinary)
-                                .failedOperators())
+                List<Case> cases = new ArrayList<>();
+                OperatorSample.OPERATORS.forEach(operator -> cases.add(ordinary(operator, 5, 34, 67, true)));
+                InferenceSample.PRODUCTS.forEach(product -> cases.add(ordinary(product, 3, 5, 36, false)));
+                cases.add(ordinary("linear", 33, 36, 32, false));
+                cases.add(ordinary("attention", 35, 3, 2, false));
+                cases.add(ordinary("cachedAttention", 35, 1, 3, false));
+                cases.add(ordinary("nextTokens", 2, 1, 70, false));
+                assertThat(OperatorComparison.run(device, cases).failedOperators())
                         .isEmpty();
                 assertThat(OperatorComparison.run(
-                                        device.backend(0, 60),
-                                        List.of("causalAttention", "tokenLosses"),
-                                        List.of(new Size(35, 3, 2)),
-                                        ordinary)
+                                        device.backend(0, 60, 1),
+                                        List.of(
+                                                ordinary("causalAttention", 35, 3, 2, true),
+                                                ordinary("tokenLosses", 35, 3, 2, true)))
                                 .failedOperators())
                         .isEmpty();
             }
@@ -200,8 +229,7 @@ class DeviceOperatorsTest {
     void oclgrindNoticesARemovedBarrier() throws Exception {
         String findings = DriverJvm.run(OpenClDriver.OCLGRIND, info -> {
             try (var device = changed(info, "barrier(CLK_LOCAL_MEM_FENCE);\n    return sums;", "return sums;")) {
-                OperatorComparison.run(
-                        device, List.of("linear"), List.of(new Size(2, 2, 33)), List.of(Values.ORDINARY));
+                OperatorComparison.run(device, List.of(ordinary("linear", 2, 2, 33, true)));
             }
         });
 

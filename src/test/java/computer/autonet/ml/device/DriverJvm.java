@@ -34,7 +34,15 @@ final class DriverJvm {
     static String run(OpenClDriver driver, Body<DeviceInfo> body) throws Exception {
         ProcessBuilder jvm = driver.java(DriverJvm.class);
         jvm.environment()
-                .putAll(Map.of("OCLGRIND_DATA_RACES", "1", "OCLGRIND_CHECK_API", "1", "OCLGRIND_MAX_ERRORS", "5"));
+                .putAll(Map.of(
+                        "OCLGRIND_DATA_RACES",
+                        "1",
+                        "OCLGRIND_CHECK_API",
+                        "1",
+                        "OCLGRIND_MAX_ERRORS",
+                        "5",
+                        "OCLGRIND_LOCAL_MEM_SIZE",
+                        "65536"));
         Path input = Files.createTempFile("autonet-device", ".in");
         Path output = Files.createTempFile("autonet-device", ".out");
         try {

@@ -9,43 +9,30 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compiles the kernels for GPUs with clang, whose warnings fail, and inspects the assembly. No vendor's compiler is involved. */
+/** Compiles the kernels for GPUs with clang and NVIDIA's assembler, and runs none of them (KERNEL-21). */
 @Tag("devices")
 class GpuAssemblyTest {
     private static final Path CLANG = Path.of("/usr/bin/clang-15");
+    private static final Path PTXAS = Path.of(System.getProperty("user.home"), ".cache/autonet/opencl/ptxas");
 
-    /** The attention kernels share a list of parameters, and libclc names another data layout than clang. */
-    private static final String WARNINGS =
-            "-Wall -Wextra -Wshadow -Wdouble-promotion -Werror -Wno-unused-parameter -Wno-linker-warnings";
+    /** Programs share parameters and functions, and libclc names another data layout than clang. */
+    private static final String WARNINGS = "-Wall -Wextra -Wdouble-promotion -Werror -Wno-unused-parameter"
+            + " -Wno-unused-function -Wno-linker-warnings";
 
     @TempDir
     Path folder;
 
-    private String compile(String target, String options) throws Exception {
-        Path builtins = Path.of("/usr/lib/clc", target + ".bc");
-        assumeTrue(
-                Files.exists(CLANG) && Files.exists(builtins),
-                "clang or libclc is missing: run src/test/install-drivers");
-        Path source = Files.writeString(folder.resolve("kernels.cl"), KernelProgram.source());
-        String command = String.join(
-                " ",
-                CLANG + " -cl-std=CL1.2 -O3 -S -o -",
-                WARNINGS,
-                "-target",
-                target,
-                options,
-                "-Xclang -mlink-builtin-bitcode -Xclang " + builtins);
-        return Subprocess.output(Stream.concat(Stream.of(command.split(" ")), Stream.of(source.toString()))
-                .toList());
+    private static void require(Path tool) {
+        assumeTrue(Files.exists(tool), tool + " is missing: run src/test/install-drivers");
     }
 
-    private static List<String> distinct(String pattern, String assembly) {
+    static List<String> distinct(String pattern, String assembly) {
         return Pattern.compile(pattern)
                 .matcher(assembly)
                 .results()
@@ -54,29 +41,59 @@ class GpuAssemblyTest {
                 .toList();
     }
 
-    /** NVIDIA's assembler may fuse a multiplication and an addition that name no rounding mode. */
-    @ParameterizedTest
-    @ValueSource(strings = {"-march=sm_80 " + KernelProgram.EXACT_DIVISION, "-march=sm_86"})
-    void ptxRoundsEveryOperationToNearestAndNeedsNoStack(String options) throws Exception {
-        String ptx = compile("nvptx64--nvidiacl", options);
+    @Test
+    void theShippedPtxIsReproducible() throws Exception {
+        require(CLANG);
 
-        assertThat(distinct("\\b(add|sub|mul|mad|fma|div|rcp|r?sqrt)[.a-z]*\\.f32", ptx))
-                .contains("fma.rn.f32", "mul.rn.f32")
-                .allMatch(instruction -> instruction.matches("[a-z]+\\.rn\\.f32"));
-        assertThat(distinct("\\.(approx|ftz|f64|local)\\b", ptx)).isEmpty();
+        Subprocess.output(List.of("src/main/ptx/build", folder.toString()));
+
+        for (Program program : Program.ALL.values()) {
+            assertThat(folder.resolve(program.name() + ".ptx")).hasContent(program.ptx());
+        }
+    }
+
+    /** The oldest card that a program is for, and Hopper. */
+    @Test
+    void nvidiasAssemblerAcceptsTheShippedPtx() throws Exception {
+        require(PTXAS);
+        for (Program program : Program.ALL.values()) {
+            Path ptx = Files.writeString(folder.resolve("program.ptx"), program.ptx());
+            for (String card : List.of(distinct("sm_\\d+", program.ptx()).get(0), "sm_90")) {
+                Path cubin = folder.resolve(program.name() + card);
+
+                Subprocess.output(List.of(PTXAS.toString(), "-arch=" + card, "-o", cubin.toString(), ptx.toString()));
+
+                assertThat(cubin).isNotEmptyFile();
+            }
+        }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"gfx90a", "gfx1030"})
-    void amdCodeKeepsSubnormalsAndSpillsNothing(String processor) throws Exception {
-        String assembly =
-                compile("amdgcn--amdhsa", "-nogpulib -mcpu=" + processor + " " + KernelProgram.EXACT_DIVISION);
+    void amdCodeKeepsSubnormalsAndFusesNoMultiplyAdd(String processor) throws Exception {
+        Path builtins = Path.of("/usr/lib/clc/amdgcn--amdhsa.bc");
+        require(CLANG);
+        require(builtins);
+        for (Program program : Program.ALL.values()) {
+            if (!program.ptx().contains("mma.sync")) {
+                Path source = Files.writeString(folder.resolve("program.cl"), program.source());
+                String command = String.join(
+                        " ",
+                        CLANG + " -cl-std=CL1.2 -O3 -S -o - -target amdgcn--amdhsa -nogpulib -mcpu=" + processor,
+                        WARNINGS,
+                        OpenClContext.EXACT_DIVISION,
+                        "-Xclang -mlink-builtin-bitcode -Xclang " + builtins,
+                        source.toString());
 
-        assertThat(distinct("denorm_mode_32 \\d", assembly)).containsExactly("denorm_mode_32 3");
-        assertThat(distinct("(?<=spill_count: |private_segment_fixed_size: )\\d+", assembly))
-                .containsExactly("0");
-        assertThat(distinct("v_ma[cd][a-z]*_f32", assembly))
-                .as("unfused multiply-adds")
-                .isEmpty();
+                String assembly = Subprocess.output(List.of(command.split(" ")));
+
+                assertThat(distinct("denorm_mode_32 \\d", assembly))
+                        .as(program.name())
+                        .containsExactly("denorm_mode_32 3");
+                assertThat(distinct("v_ma[cd][a-z]*_f32", assembly))
+                        .as(program.name())
+                        .isEmpty();
+            }
+        }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.ml.device.Device;
 import computer.autonet.ml.device.DeviceInfo;
+import computer.autonet.ml.device.TestDevices;
 import computer.autonet.ml.training.DeviceAdmission;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.testkit.FaultyDevice;
@@ -59,7 +60,7 @@ class OpenClProjectTest {
     /** The memory estimate is skipped, as if another program had filled the device after admission. */
     private static void assertExhaustedMemoryIsHarmless(DeviceProject project, DeviceInfo info, Role role)
             throws Exception {
-        try (var small = Device.open(info, "", 64 << 10)) {
+        try (var small = TestDevices.limited(info, 64 << 10)) {
             var device = new FaultyDevice(small, Fault.NONE);
 
             assertThat(project.settle(role, device)).isEqualTo(project.settle(each -> project.cpu));

@@ -1,0 +1,64 @@
+package computer.autonet.ml.device;
+
+import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.FrozenRows;
+import computer.autonet.ml.tensor.kernel.Gemm;
+import java.nio.ByteBuffer;
+import java.nio.IntBuffer;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Copies a frozen matrix to a device, in the layout that its kernels read. */
+final class WeightUpload {
+    /** Floats are encoded in pieces of about this size, so that the heap needs no second copy. */
+    private static final int PIECE_BYTES = 1 << 20;
+
+    private static final int PARALLEL_PIECES = Driver.STAGING_BYTES / PIECE_BYTES;
+
+    private WeightUpload() {}
+
+    static DeviceMemory.Weight of(FrozenMatrix matrix, DeviceQueue queue, DeviceMemory memory) {
+        if (matrix.format() == FrozenMatrix.Format.FLOAT) {
+            var rows = new FrozenRows(matrix);
+            long bytes = (long) matrix.rows() * rows.bytesPerRow();
+            return memory.addWeight(matrix, bytes, rows.format(), buffer -> write(rows, matrix.rows(), queue, buffer));
+        }
+        ByteBuffer bytes = matrix.format() == FrozenMatrix.Format.ENCODER_INT8 ? inBlocks(matrix) : matrix.packed();
+        return memory.addWeight(matrix, bytes.limit(), 0, buffer -> queue.write(buffer, 0, bytes));
+    }
+
+    private static void write(FrozenRows rows, int count, DeviceQueue queue, DeviceBuffer target) {
+        int pieceRows = Math.max(1, PIECE_BYTES / rows.bytesPerRow());
+        int pieces = Gemm.ceilDiv(count, pieceRows);
+        long offset = 0;
+        for (int first = 0; first < pieces; first += PARALLEL_PIECES) {
+            List<byte[]> encoded = IntStream.range(first, Math.min(pieces, first + PARALLEL_PIECES))
+                    .parallel()
+                    .mapToObj(piece -> rows.encode(piece * pieceRows, Math.min(count, (piece + 1) * pieceRows)))
+                    .toList();
+            for (byte[] piece : encoded) {
+                queue.write(target, offset, ByteBuffer.wrap(piece));
+                offset += piece.length;
+            }
+        }
+    }
+
+    /** Transposes the words of each block of rows, so that the same word of all its rows is a line. */
+    private static ByteBuffer inBlocks(FrozenMatrix matrix) {
+        ByteBuffer packed = matrix.packed();
+        IntBuffer source = packed.asIntBuffer();
+        int height = DeviceFormat.BLOCK_ROWS;
+        int[] row = new int[source.limit() / matrix.rows()];
+        int[] lines = new int[Gemm.ceilDiv(matrix.rows(), height) * height * row.length];
+        for (int i = 0; i < matrix.rows(); i++) {
+            source.get(row);
+            int first = i / height * height * row.length + i % height;
+            for (int j = 0; j < row.length; j++) {
+                lines[first + j * height] = row[j];
+            }
+        }
+        ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES * lines.length).order(packed.order());
+        bytes.asIntBuffer().put(lines);
+        return bytes;
+    }
+}
