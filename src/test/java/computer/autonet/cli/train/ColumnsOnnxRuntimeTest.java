@@ -108,6 +108,21 @@ class ColumnsOnnxRuntimeTest {
         assertAgreement(script, data, data, "--label=y --model=trees --categorical=code");
     }
 
+    @Test
+    void truthValuesInAnotherSpelling() throws Exception {
+        var table = new StringBuilder("member,age,y\n");
+        for (int row = 0; row < 200; row++) {
+            table.append(
+                    (row % 2 == 0 ? "True," : "False,") + (20 + row % 37) + (row % 2 == 0 ? ",plus\n" : ",basic\n"));
+        }
+        assertAgreement(
+                Files.writeString(folder.resolve("words.csv"), table),
+                Files.writeString(
+                        folder.resolve("digits.csv"),
+                        table.toString().replace("True", "1").replace("False", "f")),
+                "--label=y --model=mlp");
+    }
+
     private Path adult(String part) throws IOException {
         try (var in = new GZIPInputStream(Files.newInputStream(TestData.require("data/adult/adult." + part + ".gz")))) {
             return Files.writeString(

@@ -112,8 +112,7 @@ class FileInferenceTest {
                 .startsWith("0,2" + ",".repeat(17) + "\"INPUT_INVALID")
                 .endsWith(",1");
         assertThat(table.get(2))
-                .isEqualTo(predict(model, "t.jsonl", "{\"text\":\"bad\"}\n\n{\"text\":\"good bad\"}")
-                                .get(2) + ",,'=A1");
+                .isEqualTo(predict(model, "t.csv", "text\nbad\ngood bad").get(2) + ",,'=A1");
         assertThat(ByteBuffer.wrap(data.binaryValue())
                         .order(ByteOrder.LITTLE_ENDIAN)
                         .getFloat())
