@@ -6,8 +6,12 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
-/** A hash table on disk from answers' names to numbers, with linear probing. A filter of at most 8 MiB spares most reads for absent names. */
+/**
+ * A hash table from answers' names to numbers, with linear probing. One that is too large for its share of the heap is on disk, where
+ * a filter of at most 8 MiB spares most reads for absent names.
+ */
 final class KeyTable implements Closeable {
     /** No stored value may be this. */
     static final long ABSENT = 0;
@@ -19,17 +23,22 @@ final class KeyTable implements Closeable {
     private record Slot(long index, long value) {}
 
     private final RandomAccessFile file;
+
+    /** The slots, unless they are in the file. */
+    private final byte @Nullable [] memory;
+
     private final long slots;
     private final int filterBits;
     private final BitSet filter;
 
     /** It takes up to {@code capacity} names. */
-    KeyTable(Path path, long capacity) throws IOException {
+    KeyTable(Path path, long capacity, int heapBytes) throws IOException {
         slots = (2 * capacity / SLOTS_PER_READ + 1) * SLOTS_PER_READ;
         filterBits = (int) Math.min(MAX_FILTER_BITS, 64 * slots);
         filter = new BitSet(filterBits);
         file = new RandomAccessFile(path.toFile(), "rw");
-        file.setLength(slots * SLOT_BYTES);
+        memory = slots * SLOT_BYTES <= heapBytes ? new byte[(int) (slots * SLOT_BYTES)] : null;
+        file.setLength(memory == null ? slots * SLOT_BYTES : 0);
     }
 
     long get(AnswerKey.Name name) throws IOException {
@@ -40,19 +49,21 @@ final class KeyTable implements Closeable {
         ByteBuffer slot = ByteBuffer.allocate(SLOT_BYTES);
         name.write(slot);
         slot.putLong(value);
-        file.seek(find(name).index * SLOT_BYTES);
-        file.write(slot.array());
+        long position = find(name).index * SLOT_BYTES;
+        if (memory == null) {
+            file.seek(position);
+            file.write(slot.array());
+        } else {
+            System.arraycopy(slot.array(), 0, memory, (int) position, SLOT_BYTES);
+        }
         filter.set(Math.floorMod(name.low(), filterBits));
     }
 
     /** The name's slot, or the free one that it would take. */
     private Slot find(AnswerKey.Name name) throws IOException {
-        byte[] bytes = new byte[SLOTS_PER_READ * SLOT_BYTES];
         long index = Math.floorMod(name.high(), slots / SLOTS_PER_READ) * SLOTS_PER_READ;
         while (true) {
-            file.seek(index * SLOT_BYTES);
-            file.readFully(bytes);
-            for (var read = ByteBuffer.wrap(bytes); read.hasRemaining(); index++) {
+            for (ByteBuffer read = slotsFrom(index); read.hasRemaining(); index++) {
                 AnswerKey.Name found = AnswerKey.Name.read(read);
                 long value = read.getLong();
                 if (value == ABSENT || found.equals(name)) {
@@ -61,6 +72,16 @@ final class KeyTable implements Closeable {
             }
             index %= slots;
         }
+    }
+
+    private ByteBuffer slotsFrom(long index) throws IOException {
+        if (memory != null) {
+            return ByteBuffer.wrap(memory, (int) (index * SLOT_BYTES), SLOTS_PER_READ * SLOT_BYTES);
+        }
+        byte[] bytes = new byte[SLOTS_PER_READ * SLOT_BYTES];
+        file.seek(index * SLOT_BYTES);
+        file.readFully(bytes);
+        return ByteBuffer.wrap(bytes);
     }
 
     @Override

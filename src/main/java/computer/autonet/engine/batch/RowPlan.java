@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the rows that a job has to compute, and gives every row its result (BATCH-12). A row is <em>wanted</em> unless an equal
- * one comes earlier, or the cache has its answer. Everything that grows with the job is on disk.
+ * one comes earlier, or the cache has its answer. Everything that grows with the job is on disk, or bounded.
  */
 public final class RowPlan implements AutoCloseable {
     /** The rows that a journal refers to by their positions, which therefore stay at the start of the wanted ones. */
@@ -52,6 +52,12 @@ public final class RowPlan implements AutoCloseable {
         }
     }
 
+    /** A table on disk takes a dozen system calls for each row, which is longer than a GPU takes to embed it. */
+    private static final int TABLE_HEAP_BYTES = (int) Math.min(1 << 28, Runtime.getRuntime().maxMemory() / 16);
+
+    /** Reading over this many rows is faster than seeking. */
+    private static final int MAX_SKIPPED_ROWS = 256;
+
     private final RowSpool all;
     private final AnswerCache cache;
     private final long[] sampledRows;
@@ -84,7 +90,7 @@ public final class RowPlan implements AutoCloseable {
         } catch (IOException e) {
             throw RecordBytes.failure(Path.of(System.getProperty("java.io.tmpdir")), e);
         }
-        try (var table = new KeyTable(folder.path().resolve("keys"), all.count())) {
+        try (var table = new KeyTable(folder.path().resolve("keys"), all.count(), TABLE_HEAP_BYTES)) {
             list(table, fixed);
             search(table);
             assign(table);
@@ -164,9 +170,25 @@ public final class RowPlan implements AutoCloseable {
         if (!unchanged) {
             var copy = new RowSpool();
             selected = copy;
-            for (long position = 0; position < originals.size(); position++) {
-                copy.add(all.get(originals.get(position)));
+            copyWanted(copy);
+        }
+    }
+
+    /** Most wanted rows are in ascending order. */
+    private void copyWanted(RowSpool copy) {
+        Iterator<BatchRow> rest = all.iterator();
+        long next = 0;
+        for (long position = 0; position < originals.size(); position++) {
+            long row = originals.get(position);
+            if (row < next || row > next + MAX_SKIPPED_ROWS) {
+                rest = all.iterator(new RowRange(row, all.count()));
+                next = row;
             }
+            for (; next < row; next++) {
+                rest.next();
+            }
+            copy.add(rest.next());
+            next++;
         }
     }
 
@@ -248,6 +270,11 @@ public final class RowPlan implements AutoCloseable {
         return new Iterator<>() {
             private long row;
 
+            /** The last result that this iterator has added to {@link #computed}, and its index there. */
+            private @Nullable RowResult newest;
+
+            private long newestIndex;
+
             @Override
             public boolean hasNext() {
                 if (row == states.size()) {
@@ -258,7 +285,9 @@ public final class RowPlan implements AutoCloseable {
                     return true;
                 }
                 while (!inOrder && computed.count() <= State.index(state) && fresh.hasNext()) {
-                    computed.add(fresh.next());
+                    newest = fresh.next();
+                    newestIndex = computed.count();
+                    computed.add(newest);
                 }
                 return inOrder ? fresh.hasNext() : computed.count() > State.index(state);
             }
@@ -272,7 +301,10 @@ public final class RowPlan implements AutoCloseable {
                 if (State.KEPT.is(state)) {
                     return kept.get(State.index(state));
                 }
-                return inOrder ? fresh.next() : computed.get(State.index(state));
+                if (inOrder) {
+                    return fresh.next();
+                }
+                return newest != null && State.index(state) == newestIndex ? newest : computed.get(State.index(state));
             }
         };
     }

@@ -136,6 +136,11 @@ public final class PieceRows {
     }
 
     public static boolean isFinite(float[] values) {
-        return IntStream.range(0, values.length).allMatch(i -> Float.isFinite(values[i]));
+        for (float value : values) {
+            if (!Float.isFinite(value)) {
+                return false;
+            }
+        }
+        return true;
     }
 }

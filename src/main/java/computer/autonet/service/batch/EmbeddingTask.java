@@ -107,6 +107,11 @@ final class EmbeddingTask implements FileTask, ResultLayout {
         return ModelFormats.embeddings();
     }
 
+    @Override
+    public PieceFormat deviceFormat() {
+        return backbone.map(known -> ModelFormats.largeEmbeddings(known.width())).orElseGet(this::format);
+    }
+
     private boolean normalizes() {
         return model.head().isEmpty();
     }

@@ -5,6 +5,7 @@ import computer.autonet.base.CodedException;
 import computer.autonet.engine.batch.AnswerCache;
 import computer.autonet.engine.batch.AnswerFolder;
 import computer.autonet.engine.batch.LocalPieces;
+import computer.autonet.engine.batch.PieceFormat;
 import computer.autonet.engine.batch.RowFailedException;
 import computer.autonet.engine.batch.RowPlan;
 import computer.autonet.engine.batch.RowResult;
@@ -43,7 +44,7 @@ import java.util.stream.Stream;
 
 /** Runs a model over a file. Here and at a market it has the same reader, pieces and writer, and so the same output (BATCH-09). */
 public final class FileInference {
-    /** Twice the sequences that a language model computes at once. */
+    /** Twice the sequences that a language model computes at once on the CPU. A device gets the largest pieces. */
     private static final int LOCAL_PIECE_ROWS = 128;
 
     private static final int MAX_WARNINGS = 100;
@@ -145,12 +146,14 @@ public final class FileInference {
             AnswerFolder folder = cheap ? settings.computed().disabled() : settings.computed();
             // A faulty device must not spoil what the CPU computes later.
             String origin = model.onDevice() ? "device" : "local";
+            PieceFormat format = model.onDevice() ? task.deviceFormat() : task.format();
+            int pieceRows = model.onDevice() ? format.sizes().maxRows() : LOCAL_PIECE_ROWS;
             try (var cache = new AnswerCache(folder, RowIdentities.of(model).within(origin), source -> true, progress);
                     var plan = new RowPlan(rows, cache);
-                    var local = new LocalPieces(plan.wanted(), task.format(), answering.local())) {
+                    var local = new LocalPieces(plan.wanted(), format, answering.local())) {
                 RowReuse.describe(plan, rows, cache).ifPresent(progress);
                 JobOutput output = write(
-                        task, rows, lines, "predicting", () -> plan.results(local.results(LOCAL_PIECE_ROWS, cache)));
+                        task, rows, lines, "predicting", () -> plan.results(local.results(pieceRows, cache)));
                 return new JobResult(
                         model, request.output(), output, findings(counts, lines), RowReuse.of(plan), Optional.empty());
             }

@@ -19,6 +19,11 @@ interface FileTask {
 
     PieceFormat format();
 
+    /** The format for a device on this machine, which needs large pieces and no link. */
+    default PieceFormat deviceFormat() {
+        return format();
+    }
+
     /** Reads and checks the whole input. */
     void read(RowSpool rows, InputLines lines);
 

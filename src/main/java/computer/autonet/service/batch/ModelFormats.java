@@ -51,7 +51,19 @@ final class ModelFormats {
     }
 
     static PieceFormat embeddings() {
-        return framed(FIRST_TEXTS, output -> PieceRows.embedding(output).isPresent());
+        return framed(FIRST_TEXTS, ModelFormats::isEmbedding);
+    }
+
+    /** Pieces with as many vectors of this width as an answer holds. */
+    static PieceFormat largeEmbeddings(int width) {
+        // A result has its code, its tokens and two lengths beside the vector.
+        int rows = Math.min(Pieces.MAX_ROWS, Pieces.MAX_BYTES / (Float.BYTES * (width + 8)));
+        return new FramedPieces(
+                new PieceFormat.Sizes(FIRST_TEXTS, 1, rows, rows, Pieces.MAX_BYTES - Integer.BYTES), ModelFormats::isEmbedding);
+    }
+
+    private static boolean isEmbedding(Bytes output) {
+        return PieceRows.embedding(output).isPresent();
     }
 
     static PieceFormat tokenLabels(int classes) {

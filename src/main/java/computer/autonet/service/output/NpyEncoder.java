@@ -55,7 +55,13 @@ final class NpyEncoder implements RowEncoder {
         buffer.clear();
         for (int i = 0; i < answer.size(); i++) {
             Object cell = row.failed() ? null : row.answer().get(i);
-            for (int at = 0; answer.get(i).array() && at < numbers(answer.get(i)); at++) {
+            int count = answer.get(i).array() ? numbers(answer.get(i)) : 0;
+            if (!doubles && cell instanceof float[] vector) {
+                buffer.asFloatBuffer().put(vector, 0, count);
+                buffer.position(buffer.position() + count * Float.BYTES);
+                continue;
+            }
+            for (int at = 0; at < count; at++) {
                 double value = cell == null
                         ? Double.NaN
                         : cell instanceof float[] vector ? vector[at] : ((Number) cell).doubleValue();
