@@ -53,7 +53,8 @@ public final class RowPlan implements AutoCloseable {
     }
 
     /** A table on disk takes a dozen system calls for each row, which is longer than a GPU takes to embed it. */
-    private static final int TABLE_HEAP_BYTES = (int) Math.min(1 << 28, Runtime.getRuntime().maxMemory() / 16);
+    private static final int TABLE_HEAP_BYTES =
+            (int) Math.min(1 << 28, Runtime.getRuntime().maxMemory() / 16);
 
     /** Reading over this many rows is faster than seeking. */
     private static final int MAX_SKIPPED_ROWS = 256;

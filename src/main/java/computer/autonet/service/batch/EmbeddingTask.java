@@ -109,7 +109,8 @@ final class EmbeddingTask implements FileTask, ResultLayout {
 
     @Override
     public PieceFormat deviceFormat() {
-        return backbone.map(known -> ModelFormats.largeEmbeddings(known.width())).orElseGet(this::format);
+        return backbone.map(known -> ModelFormats.largeEmbeddings(known.width()))
+                .orElseGet(this::format);
     }
 
     private boolean normalizes() {

@@ -152,8 +152,8 @@ public final class FileInference {
                     var plan = new RowPlan(rows, cache);
                     var local = new LocalPieces(plan.wanted(), format, answering.local())) {
                 RowReuse.describe(plan, rows, cache).ifPresent(progress);
-                JobOutput output = write(
-                        task, rows, lines, "predicting", () -> plan.results(local.results(pieceRows, cache)));
+                JobOutput output =
+                        write(task, rows, lines, "predicting", () -> plan.results(local.results(pieceRows, cache)));
                 return new JobResult(
                         model, request.output(), output, findings(counts, lines), RowReuse.of(plan), Optional.empty());
             }

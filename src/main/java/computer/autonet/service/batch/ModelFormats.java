@@ -59,7 +59,8 @@ final class ModelFormats {
         // A result has its code, its tokens and two lengths beside the vector.
         int rows = Math.min(Pieces.MAX_ROWS, Pieces.MAX_BYTES / (Float.BYTES * (width + 8)));
         return new FramedPieces(
-                new PieceFormat.Sizes(FIRST_TEXTS, 1, rows, rows, Pieces.MAX_BYTES - Integer.BYTES), ModelFormats::isEmbedding);
+                new PieceFormat.Sizes(FIRST_TEXTS, 1, rows, rows, Pieces.MAX_BYTES - Integer.BYTES),
+                ModelFormats::isEmbedding);
     }
 
     private static boolean isEmbedding(Bytes output) {

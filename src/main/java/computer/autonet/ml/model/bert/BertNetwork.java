@@ -143,7 +143,7 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
             List<float[]> computed = supplied.orCompute(
                     examples,
                     missing.stream().mapToInt(i -> indices[i]).toArray(),
-                    rest -> pass(ops, sequences(examples, rest)));
+                    rest -> rest.length == 0 ? List.of() : pass(ops, sequences(examples, rest)));
             for (int i = 0; i < missing.size(); i++) {
                 System.arraycopy(computed.get(i), 0, rows.values(), missing.get(i) * width, width);
                 embeddings.put(IntBuffer.wrap(sequences.get(missing.get(i))), computed.get(i));
