@@ -72,6 +72,8 @@ public enum ReaderFeature {
     ENCODER_BY_LANGUAGE(SIXTH),
     /** Refuses questions that need a column which the model would not see. */
     COMPLETE_QUESTIONS(SIXTH),
+    /** Follows an encoder's tokenizer_config.json where it differs from its tokenizer.json (DATA-47). */
+    TOKENIZER_SETTINGS(SIXTH),
     /** Counts each column's missing values for the model's statistics. */
     GAP_STATISTICS(SIXTH),
     /** Reads 1 and 0, t and f, or yes and no as the truth values that a column spells otherwise. */

@@ -58,7 +58,7 @@ record PretrainedStart(ModelManifest manifest, Map<String, byte[]> frozen, Map<S
                 Cells.columnKey(study.text().orElseThrow()),
                 encoder.vocabulary(),
                 length(study, TEXT_TOKENS, Math.min(TextTokenizer.MAX_TOKENS, encoder.maxTokens())));
-        Map<String, byte[]> files = new HashMap<>(encoder.textFiles());
+        Map<String, byte[]> files = new HashMap<>(encoder.textFiles(revision));
         var formats = new TreeMap<String, ColumnFormat>();
         if (target instanceof Preprocessing.NumberTarget && revision.has(ReaderFeature.CLOCK_FORMATS)) {
             formats.put(target.column(), MemberTable.jointFormat(CellKind.NUMBER, false, revision));

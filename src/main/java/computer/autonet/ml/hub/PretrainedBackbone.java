@@ -1,5 +1,8 @@
 package computer.autonet.ml.hub;
 
+import java.util.stream.Stream;
+import computer.autonet.ml.model.ConfigFile;
+import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.image.Resampling;
@@ -39,6 +42,23 @@ public final class PretrainedBackbone {
             this.processor = config.processor(folder);
         } catch (TrainingException e) {
             throw new DataException(DataException.Reason.MODEL_UNSUPPORTED, name + ": " + e.problem(), e.remedy(), e);
+        }
+    }
+
+    /** Throws MODEL_UNSUPPORTED unless the model's own results follow all that its files declare (DATA-47). */
+    public void requireFollowed() {
+        Path folder = hub.file(name, ModelHub.CONFIG).resolveSibling("");
+        KnownKeys.MODEL.check(folder, hub::note);
+        if (!config.needsProcessorFile()) {
+            return;
+        }
+        KnownKeys.IMAGES.check(folder, hub::note);
+        JsonNode declared = ConfigFile.read(folder.resolve(ImageProcessor.FILE));
+        JsonNode crop = declared.path("crop_size");
+        if (declared.path("do_center_crop").asBoolean()
+                && (crop.isContainerNode() ? crop.valueStream() : Stream.of(crop))
+                        .anyMatch(side -> side.asInt(processor.side()) != processor.side())) {
+            throw KnownKeys.refusal(ImageProcessor.FILE, "do_center_crop with a crop_size other than its size");
         }
     }
 

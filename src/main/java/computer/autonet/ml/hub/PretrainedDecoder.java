@@ -1,5 +1,9 @@
 package computer.autonet.ml.hub;
 
+import java.util.stream.Collectors;
+import computer.autonet.ml.weights.Safetensors;
+import computer.autonet.ml.model.bert.Backbones;
+import computer.autonet.ml.model.bert.SentenceModules;
 import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -33,7 +37,7 @@ import java.util.stream.Stream;
  */
 public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape, boolean keepsSampling) {
     private static final String GENERATION_CONFIG = "generation_config.json";
-    private static final String TEMPLATE = "chat_template.jinja";
+    static final String TEMPLATE = "chat_template.jinja";
     private static final long MAX_SMALL_FILE_BYTES = 4 << 20;
     private static final long MAX_WEIGHT_BYTES = 20L << 30;
 
@@ -59,8 +63,27 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape,
     /** Like {@link #fetch}, for a model that must only fit for generation. */
     public static PretrainedDecoder fetchForGeneration(String name, Quantization planned, ModelHub hub) {
         PretrainedDecoder model = withoutWeights(name, hub, config -> DecoderMemory.requireRoom(config, planned));
+        model.requireOnlyGeneration(name, hub);
         model.fetchWeights(hub, planned);
         return model;
+    }
+
+    /** Embedders and rerankers that are built on a decoder have a language model's config (DATA-47). */
+    private void requireOnlyGeneration(String name, ModelHub hub) {
+        if (hub.unusualFile(name, SentenceModules.MODULES, MAX_SMALL_FILE_BYTES).isPresent()) {
+            throw new DataException(
+                    DataException.Reason.MODEL_UNSUPPORTED,
+                    name + (SentenceModules.hasPooling(folder) ? " is an embedding model" : " is a reranker or another encoder")
+                            + ", and generates no text: its " + SentenceModules.MODULES + " lists "
+                            + SentenceModules.steps(folder).stream().map(Safetensors::quote).collect(Collectors.joining(", ")),
+                    Backbones.hasPooledDecoder(folder)
+                            ? "serve it, or give predict a file of texts"
+                            : "use an encoder, Qwen3-Embedding or Qwen3-Reranker, because other decoders only generate");
+        }
+        if (!json(ModelHub.CONFIG).path("is_causal").asBoolean(true)) {
+            throw KnownKeys.refusal(ModelHub.CONFIG, "is_causal as false");
+        }
+        Stream.of(KnownKeys.MODEL, KnownKeys.TOKENIZER, KnownKeys.GENERATION).forEach(keys -> keys.check(folder, hub::note));
     }
 
     /** Fetches what reading a corpus needs. {@link #fetchForTraining} completes the folder. */

@@ -1,5 +1,12 @@
 package computer.autonet.ml.hub;
 
+import computer.autonet.ml.model.llama.LlamaConfig;
+import computer.autonet.ml.model.bert.LogitScore;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import computer.autonet.ml.data.text.TokenizerSettings;
+import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.ReaderFeature;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -48,20 +55,55 @@ public record PretrainedModel(Path folder) {
         Path config = hub.file(nameOrFolder, ModelHub.CONFIG);
         boolean decoder = isPooledDecoder(nameOrFolder, hub);
         Backbones.describe(config.resolveSibling("")).requireRoom(SHORTEST_TEXT, loraRank);
+        fetchSettings(nameOrFolder, hub);
+        fetchWeights(nameOrFolder, decoder, hub);
+        return config.resolveSibling("");
+    }
+
+    /** The same for a model that does its own job, and so must follow all that its files declare (DATA-47). */
+    public static PretrainedModel fetchForInference(String nameOrFolder, ModelHub hub) {
+        var model = new PretrainedModel(hub.file(nameOrFolder, ModelHub.CONFIG).resolveSibling(""));
+        boolean decoder = isPooledDecoder(nameOrFolder, hub);
+        Backbones.describe(model.folder).requireRoomToRun(SHORTEST_TEXT);
+        KnownKeys.MODEL.check(model.folder, hub::note);
+        fetchSettings(nameOrFolder, hub);
+        if (LogitScore.isStepOf(model.folder)) {
+            Stream.of(LogitScore.CONFIG, PretrainedDecoder.TEMPLATE).forEach(file -> hub.optionalFile(nameOrFolder, file, MAX_CONFIG_BYTES));
+        }
+        var unused = model.tokenizerSettings();
+        KnownKeys.TOKENIZER.check(model.folder, hub::note);
+        if (Files.exists(model.folder.resolve(SentenceModules.MODULES))) {
+            Stream.of(KnownKeys.SENTENCE_MODEL, KnownKeys.SENTENCE_TEXT, KnownKeys.POOLING, KnownKeys.LOGIT_SCORE)
+                    .forEach(keys -> keys.check(model.folder, hub::note));
+        }
+        fetchWeights(nameOrFolder, decoder, hub);
+        return model;
+    }
+
+    private static void fetchSettings(String nameOrFolder, ModelHub hub) {
         fetchTokenizer(nameOrFolder, hub);
         if (hub.optionalFile(nameOrFolder, SentenceModules.MODULES, MAX_CONFIG_BYTES)
                 .isPresent()) {
             for (String name : List.of(
-                    SentenceModules.POOLING, SentenceModules.PROMPTS, SentenceModules.TEXT_CONFIG, TOKENIZER_CONFIG)) {
+                    SentenceModules.POOLING, SentenceModules.PROMPTS, SentenceModules.TEXT_CONFIG)) {
                 var unused = hub.optionalFile(nameOrFolder, name, MAX_CONFIG_BYTES);
             }
         }
+        }
+
+    private static void fetchWeights(String nameOrFolder, boolean decoder, ModelHub hub) {
         if (decoder) {
             PretrainedDecoder.fetchWeights(nameOrFolder, hub);
         } else {
             hub.file(nameOrFolder, ModelHub.WEIGHTS);
         }
-        return config.resolveSibling("");
+    }
+
+    /** Whether a fetched encoder belongs to a SetFit classifier, whose head is a pickle beside it. Older ones have no config. */
+    public boolean hasSetFitHead(String nameOrFolder, ModelHub hub) {
+        return SentenceModules.hasPooling(folder)
+                && Stream.of("config_setfit.json", "model_head.pkl")
+                        .anyMatch(file -> hub.unusualFile(nameOrFolder, file, MAX_TOKENIZER_BYTES).isPresent());
     }
 
     /** A model without a tokenizer.json may have BERT's vocab.txt. */
@@ -70,33 +112,28 @@ public record PretrainedModel(Path folder) {
                         .isEmpty()
                 && hub.optionalFile(nameOrFolder, WordPieceVocabulary.FILE, MAX_TOKENIZER_BYTES)
                         .isPresent()) {
-            for (String name : List.of(TOKENIZER_CONFIG, WordPieceVocabulary.ADDED_TOKENS)) {
-                var unused = hub.optionalFile(nameOrFolder, name, MAX_CONFIG_BYTES);
-            }
+            var unused = hub.optionalFile(nameOrFolder, WordPieceVocabulary.ADDED_TOKENS, MAX_CONFIG_BYTES);
         } else {
             hub.file(nameOrFolder, ModelHub.TOKENIZER);
         }
+        var unused = hub.optionalFile(nameOrFolder, TOKENIZER_CONFIG, MAX_CONFIG_BYTES);
     }
 
-    /** The longest input that the model's tokenizer declares. */
-    public static int tokenizerLimit(String nameOrFolder, ModelHub hub) {
-        double limit = hub.optionalFile(nameOrFolder, TOKENIZER_CONFIG, MAX_CONFIG_BYTES)
-                .map(file -> ConfigFile.read(file).path("model_max_length").asDouble())
-                .orElse(0.0);
+    /** The longest input that the model declares for its head. */
+    public int tokenLimit() {
+        double limit = sentenceConfig(SentenceModules.TEXT_CONFIG)
+                .path("max_seq_length")
+                .asDouble(optionalConfig(TOKENIZER_CONFIG).path("model_max_length").asDouble());
         return limit >= 1 ? (int) limit : Integer.MAX_VALUE;
     }
 
-    /** Whether a model embeds texts instead of generating them. Only for a pooled decoder are the weights fetched, because they decide. */
+    /** Whether a model embeds, classifies or scores texts instead of generating them. */
     public static boolean isEncoder(String nameOrFolder, ModelHub hub) {
         JsonNode config = ConfigFile.read(hub.file(nameOrFolder, ModelHub.CONFIG));
-        if (!isEmbeddingDecoder(nameOrFolder, hub)) {
-            return BertConfig.isEncoder(config.path("model_type").asText());
-        }
-        fetch(nameOrFolder, 0, hub);
-        return !hasLanguageWeights(nameOrFolder, hub);
+        return BertConfig.isEncoder(config.path("model_type").asText()) || isPooledDecoder(nameOrFolder, hub);
     }
 
-    /** The config of Qwen3-Embedding is that of a language model. A cached language model causes no request. */
+    /** The config of Qwen3-Embedding is that of a language model. One that has a language model's weights can be trained as one. */
     static boolean isEmbeddingDecoder(String nameOrFolder, ModelHub hub) {
         return Backbones.hasDecoder(hub.file(nameOrFolder, ModelHub.CONFIG).resolveSibling(""))
                 && !hasLanguageWeights(nameOrFolder, hub)
@@ -122,7 +159,7 @@ public record PretrainedModel(Path folder) {
     private static boolean isPooledDecoder(String nameOrFolder, ModelHub hub) {
         Path folder = hub.file(nameOrFolder, ModelHub.CONFIG).resolveSibling("");
         return Backbones.hasDecoder(folder)
-                && hub.optionalFile(nameOrFolder, SentenceModules.MODULES, MAX_CONFIG_BYTES)
+                && hub.unusualFile(nameOrFolder, SentenceModules.MODULES, MAX_CONFIG_BYTES)
                         .isPresent()
                 && Backbones.hasPooledDecoder(folder);
     }
@@ -152,16 +189,38 @@ public record PretrainedModel(Path folder) {
 
     /** The preprocessing files of a model that is built on this encoder: the tokenizer, and any sentence-transformers settings. */
     public Map<String, byte[]> textFiles() {
-        return Files.exists(folder.resolve(SentenceModules.MODULES))
-                ? Map.of(
-                        ModelHub.TOKENIZER,
-                        tokenizer(),
-                        SentenceModules.TEXT_CONFIG,
+        return withTextConfig(tokenizerSettings().files(tokenizer()));
+    }
+
+    /** The same for a training, whose record may ask for the tokenizer of an earlier release. */
+    public Map<String, byte[]> textFiles(ReaderRevision revision) {
+        return revision.has(ReaderFeature.TOKENIZER_SETTINGS) ? textFiles() : withTextConfig(Map.of(ModelHub.TOKENIZER, tokenizer()));
+    }
+
+    private Map<String, byte[]> withTextConfig(Map<String, byte[]> tokenizer) {
+        Map<String, byte[]> files = new TreeMap<>(tokenizer);
+        if (Files.exists(folder.resolve(SentenceModules.MODULES))) {
+            files.put(SentenceModules.TEXT_CONFIG,
                         SentenceTokenizer.configFile(
                                 optionalConfig(SentenceModules.TEXT_CONFIG),
                                 optionalConfig(TOKENIZER_CONFIG),
-                                Backbones.tokenLimit(Backbones.describe(folder))))
-                : Map.of(ModelHub.TOKENIZER, tokenizer());
+                                Backbones.tokenLimit(Backbones.describe(folder))));
+        }
+        return files;
+    }
+
+    /** The tokenizer and the chat template of a model that is built on a decoder. */
+    public Map<String, byte[]> chatFiles() {
+        return new PretrainedDecoder(folder, "", LlamaConfig.read(folder.resolve(ModelHub.CONFIG)).shape(), false).tokenizerFiles();
+    }
+
+    public TokenizerSettings tokenizerSettings() {
+        return new TokenizerSettings(optionalConfig(TOKENIZER_CONFIG), optionalConfig(ModelHub.CONFIG));
+    }
+
+    /** A file of sentence-transformers, which reads none without its list of steps. */
+    public JsonNode sentenceConfig(String name) {
+        return Files.exists(folder.resolve(SentenceModules.MODULES)) ? optionalConfig(name) : MissingNode.getInstance();
     }
 
     private JsonNode optionalConfig(String name) {

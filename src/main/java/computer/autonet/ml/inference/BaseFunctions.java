@@ -80,7 +80,13 @@ public final class BaseFunctions {
             return local(quantization.apply(decoder.manifest()), decoder.frozen(), decoder.preprocessing());
         }
         quantization.requireSupport(false, true);
-        var pretrained = new PretrainedModel(PretrainedModel.fetch(nameOrFolder, 0, hub));
+        var pretrained = PretrainedModel.fetchForInference(nameOrFolder, hub);
+        if (!use.embed() && pretrained.hasSetFitHead(nameOrFolder, hub)) {
+            throw new DataException(
+                    DataException.Reason.MODEL_UNSUPPORTED,
+                    nameOrFolder + " is a SetFit classifier, whose head is a Python pickle that is not run",
+                    "add --embed for the vectors of its encoder, or give it to train as --model with your labels");
+        }
         Optional<SavedModel> withHead =
                 use.embed() ? Optional.empty() : PretrainedHeads.ofTexts(nameOrFolder, pretrained, hub);
         return withHead.map(quantization::apply)

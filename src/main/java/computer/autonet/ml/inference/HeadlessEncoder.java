@@ -1,5 +1,7 @@
 package computer.autonet.ml.inference;
 
+import computer.autonet.port.training.Quantization;
+import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.model.DeclaredHead;
 import computer.autonet.ml.model.bert.BaseEncoder;
@@ -21,7 +23,8 @@ public final class HeadlessEncoder {
     public static MarketFunction select(MarketFunction function, EncoderUse use) {
         if (!use.embed()
                 || !(function instanceof MarketFunction.Model model)
-                || PretrainedHead.of(model.manifest())
+                || !Quantization.isEncoder(model.manifest())
+ || PretrainedHead.of(model.manifest())
                         .filter(TEXT_HEADS::contains)
                         .isEmpty()) {
             return function;
@@ -29,7 +32,7 @@ public final class HeadlessEncoder {
         Map<String, BlobRef> weights = new TreeMap<>(model.manifest().frozen());
         weights.remove(DeclaredHead.BLOB);
         Map<String, BlobRef> files = new TreeMap<>(model.manifest().preprocessing());
-        files.keySet().retainAll(Set.of(ModelHub.TOKENIZER));
+        files.keySet().retainAll(Set.of(ModelHub.TOKENIZER, ChatTokenizer.CONFIG));
         // Without that setting the vectors are means, whichever token the head reads.
         ModelManifest encoder =
                 BaseEncoder.of(model.manifest().withoutSetting("pooling")).withFiles(weights, files);

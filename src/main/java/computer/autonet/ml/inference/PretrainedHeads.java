@@ -1,5 +1,15 @@
 package computer.autonet.ml.inference;
 
+import computer.autonet.ml.data.text.ChatTokenizer;
+import computer.autonet.ml.model.bert.Backbones;
+import computer.autonet.ml.model.bert.LogitScore;
+import java.util.stream.Collectors;
+import java.util.TreeMap;
+import computer.autonet.ml.weights.Safetensors;
+import computer.autonet.ml.model.bert.SentenceSettings;
+import computer.autonet.ml.data.text.HeadPrompt;
+import computer.autonet.ml.data.text.TokenizerSettings;
+import computer.autonet.ml.hub.KnownKeys;
 import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -53,21 +63,68 @@ public final class PretrainedHeads {
         if (SentenceModules.hasPooling(pretrained.folder())) {
             return Optional.empty();
         }
-        return DeclaredHead.of(config(nameOrFolder, hub))
-                .map(head -> withFiles(
-                        orRefuse(head, () -> new TextHeadCheckpoint(pretrained.folder(), head))
-                                .design(PretrainedModel.tokenizerLimit(nameOrFolder, hub)),
-                        Map.of(
-                                ModelHub.TOKENIZER,
-                                pretrained.tokenizer(),
-                                LABELS,
-                                MarketJson.write(JSON.valueToTree(head.labels()))
-                                        .toArray())));
+        if (Backbones.hasPooledDecoder(pretrained.folder())) {
+            return Optional.of(withLogitScore(pretrained));
+        }
+        return DeclaredHead.of(config(nameOrFolder, hub)).map(head -> withHead(pretrained, head));
+    }
+
+    private static SavedModel withLogitScore(PretrainedModel pretrained) {
+        requireSteps(pretrained, List.of("Transformer", LogitScore.STEP));
+        JsonNode text = pretrained.sentenceConfig(SentenceModules.TEXT_CONFIG);
+        if (!text.at("/modality_config/message/format").asText().equals("flat")) {
+            throw KnownKeys.refusal(SentenceModules.TEXT_CONFIG, "a LogitScore on other inputs than flat messages (modality_config)");
+        }
+        Map<String, byte[]> files = new TreeMap<>(pretrained.chatFiles());
+        if (TokenizerSettings.keepsEnds(files)) {
+            throw KnownKeys.refusal(ChatTokenizer.CONFIG, "truncation_side as left for a chat");
+        }
+        files.putAll(HeadPrompt.ofChat(
+                prompt(pretrained), text.at("/processing_kwargs/chat_template/add_generation_prompt").asBoolean()));
+        files.put(LABELS, MarketJson.write(JSON.valueToTree(List.of("LABEL_0"))).toArray());
+        return withFiles(
+                LogitScore.design(pretrained.folder(), pretrained.sentenceConfig(LogitScore.CONFIG), pretrained.tokenLimit()),
+                files);
+    }
+
+    private static SavedModel withHead(PretrainedModel pretrained, DeclaredHead head) {
+        requireSteps(pretrained, List.of("Transformer"));
+        if (pretrained.sentenceConfig(SentenceModules.TEXT_CONFIG).path("modality_config").has("message")) {
+            throw KnownKeys.refusal(SentenceModules.TEXT_CONFIG, "a chat template for an encoder (modality_config)");
+        }
+        TextHeadCheckpoint checkpoint = orRefuse(head, () -> new TextHeadCheckpoint(pretrained.folder(), head));
+        // A tagger reads all of a text, and counts its offsets from the start.
+        boolean tags = head.is("TokenClassification");
+        TokenizerSettings settings = tags ? pretrained.tokenizerSettings().keepingStarts() : pretrained.tokenizerSettings();
+        Map<String, byte[]> files = new TreeMap<>(settings.files(pretrained.tokenizer()));
+        files.put(LABELS, MarketJson.write(JSON.valueToTree(head.labels())).toArray());
+        if (!tags) {
+            files.putAll(HeadPrompt.ofText(prompt(pretrained)));
+        }
+        return withFiles(checkpoint.design(pretrained.tokenLimit()), files);
+    }
+
+    private static String prompt(PretrainedModel pretrained) {
+        return SentenceSettings.read(pretrained.folder()).defaultPrompt().orElse("");
+    }
+
+    /** Refuses whatever else sentence-transformers would do before or after a head. */
+    private static void requireSteps(PretrainedModel pretrained, List<String> computed) {
+        List<String> steps = SentenceModules.steps(pretrained.folder());
+        if (!steps.isEmpty() && !steps.equals(computed)) {
+            throw KnownKeys.refusal(
+                    SentenceModules.MODULES,
+                    "the steps " + steps.stream().map(Safetensors::quote).collect(Collectors.joining(", ")));
+        }
+        if (pretrained.sentenceConfig(SentenceModules.TEXT_CONFIG).path("do_lower_case").asBoolean()) {
+            throw KnownKeys.refusal(SentenceModules.TEXT_CONFIG, "do_lower_case for a head");
+        }
     }
 
     /** An image model, which is downloaded if necessary. It gives features if it has no classifier, or with {@code embed}. */
     public static SavedModel ofImages(String nameOrFolder, boolean embed, ModelHub hub, Consumer<String> progress) {
         var backbone = new PretrainedBackbone(Optional.of(nameOrFolder), hub);
+        backbone.requireFollowed();
         PixelGrid grid = backbone.grid(Optional.empty(), IntUnaryOperator.identity(), progress);
         var checkpoint = new ImageHeadCheckpoint(backbone.fetch());
         Optional<DeclaredHead> head = DeclaredHead.of(config(nameOrFolder, hub)).filter(declared -> !embed);

@@ -32,8 +32,11 @@ public interface TextBackbone {
 
     Map<String, ?> toSettings();
 
-    /** Throws ENGINE_UNAVAILABLE unless the heap suffices for texts of this length. */
+    /** Throws ENGINE_UNAVAILABLE unless the heap suffices to train on texts of this length. */
     void requireRoom(int maxTokens, int loraRank);
+
+    /** The same for passes without gradients. */
+    void requireRoomToRun(int maxTokens);
 
     /** What a pass over this many tokens without gradients needs on a device (KERNEL-15). */
     DeviceFootprint inferenceFootprint(Quantization quantization, int tokens);

@@ -180,13 +180,21 @@ public record JobModel(
 
     static void requireHeap(ModelDefinition definition) {
         if (definition instanceof ModelManifest manifest
-                && new MarketFunction.Model(manifest).heapBytes()
+                && leastHeap(manifest)
                         > Runtime.getRuntime().maxMemory()) {
             throw CliException.users(
                     "MODEL_UNUSABLE",
                     "the model does not fit in this machine's heap",
                     "raise AUTONET_HEAP, or buy with infer --check 0%");
         }
+    }
+
+    /** A text encoder estimates its own need when it is opened. A provider's estimate allows for the slowest kernels, and is far higher. */
+    private static long leastHeap(ModelManifest manifest) {
+        return manifest.family().equals("bert")
+                ? BlobRef.totalSize(manifest.frozen())
+                        + new MarketFunction.Model(manifest.withFiles(Map.of(), manifest.preprocessing())).heapBytes()
+                : new MarketFunction.Model(manifest).heapBytes();
     }
 
     public boolean generates() {

@@ -80,7 +80,10 @@ public record ServedModels(
             return open(name, LanguageModels.load(source, quantization, progress));
         }
         quantization.requireSupport(false, true);
-        var pretrained = new PretrainedModel(PretrainedModel.fetch(source, 0, hub));
+        var pretrained = PretrainedModel.fetchForInference(source, hub);
+        if (pretrained.hasSetFitHead(source, hub)) {
+            progress.accept("warning: the SetFit head of " + name + " is not served, only its encoder's vectors");
+        }
         return PretrainedHeads.ofTexts(source, pretrained, hub)
                 .map(saved -> withHead(name, quantization.apply(saved), pretrained))
                 .orElseGet(() -> embeddings(name, pretrained));
@@ -110,7 +113,7 @@ public record ServedModels(
                 Optional.empty());
     }
 
-    /** The encoder under the head embeds as well. */
+    /** The encoder under the head embeds as well. A reranker's decoder does not. */
     private ServedModel withHead(String name, SavedModel saved, PretrainedModel pretrained) {
         Failover<TextHeadModel> model = loader.failover(each -> each.textHead(saved));
         Optional<ServedTextHead> head = PretrainedHead.of(saved.manifest())
@@ -123,8 +126,9 @@ public record ServedModels(
         return new ServedModel(
                 name,
                 Optional.empty(),
-                Optional.of(new LocalEmbeddingModel(
-                        model.map(TextHeadModel::embeddings), pretrained.textFiles(), model, true, texts)),
+                Quantization.isEncoder(saved.manifest())
+ ? Optional.of(new LocalEmbeddingModel(model.map(TextHeadModel::embeddings), pretrained.textFiles(), model, true, texts))
+ : Optional.empty(),
                 head.map(ServedTextHead::predictions),
                 head,
                 false);

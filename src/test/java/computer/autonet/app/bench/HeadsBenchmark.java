@@ -39,10 +39,6 @@ record HeadsBenchmark(String name, List<Map.Entry<String, String>> jobs) impleme
     }
 
     private static String folder(String model) {
-        var hub = new ModelHub(System.getenv(), System.err::println);
-        Path folder = PretrainedModel.fetch(model, 0, hub);
-        // Also fetches the tokenizer's config, which transformers needs.
-        var unused = PretrainedModel.tokenizerLimit(model, hub);
-        return folder.toString();
+        return PretrainedModel.fetch(model, System.err::println).toString();
     }
 }

@@ -177,7 +177,7 @@ public final class SourceOpener {
                 path,
                 inference,
                 inference.hasFeatures() ? new Preprocessing.TextTableInput(text, inference.features()) : text,
-                model.textFiles());
+                model.textFiles(options.fileOptions().revision()));
         return ExampleLength.fit(analysis, options, model.maxTokens());
     }
 

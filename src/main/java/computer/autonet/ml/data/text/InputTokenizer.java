@@ -43,6 +43,7 @@ public final class InputTokenizer implements AutoCloseable {
 
     private final SentenceTokenizer sentences;
     private final TokenCoverage coverage;
+ private final HeadPrompt prompt;
 
     /** The arguments are those of {@link SentenceTokenizer}, which gives the same ids. */
     public InputTokenizer(Map<String, byte[]> files, int positions) {
@@ -52,6 +53,7 @@ public final class InputTokenizer implements AutoCloseable {
     private InputTokenizer(SentenceTokenizer sentences, Map<String, byte[]> files) {
         this.sentences = sentences;
         coverage = new TokenCoverage(sentences.tokenizer(), Tables.at(files, "tokenizer.json"));
+        prompt = new HeadPrompt(files);
     }
 
     /** A tokenizer for texts that the model reads in {@link #windows}. */
@@ -86,7 +88,7 @@ public final class InputTokenizer implements AutoCloseable {
     private Read read(Text given) {
         String prepared = prepare(given.text);
         TextTokenizer.Tokens tokens =
-                sentences.tokenizer().tokens(given.query.map(this::prepare).map(this::readable), prepared);
+                prompt.tokens(given.query.map(this::prepare).map(this::readable), prepared, sentences.tokenizer(), maxTokens());
         boolean clipped = sentences.clips(given.text)
                 || given.query.filter(sentences::clips).isPresent();
         return new Read(prepared, tokens, tokens.cut() || clipped);
@@ -133,5 +135,6 @@ public final class InputTokenizer implements AutoCloseable {
     @Override
     public void close() {
         sentences.close();
+ prompt.close();
     }
 }

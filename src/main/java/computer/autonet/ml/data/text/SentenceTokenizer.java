@@ -23,7 +23,8 @@ public final class SentenceTokenizer implements AutoCloseable {
 
     private final boolean configured;
     private final boolean lowerCase;
-    private final int maxTokens;
+    private final boolean keepsEnds;
+ private final int maxTokens;
     private final TextTokenizer tokenizer;
 
     /**
@@ -38,19 +39,21 @@ public final class SentenceTokenizer implements AutoCloseable {
 
     SentenceTokenizer(Map<String, byte[]> files, int positions, int limit) {
         configured = files.containsKey(SentenceModules.TEXT_CONFIG);
-        JsonNode config = configured ? parse(Tables.at(files, SentenceModules.TEXT_CONFIG)) : JSON.createObjectNode();
+        JsonNode config = settings(files, SentenceModules.TEXT_CONFIG);
         lowerCase = config.path(LOWER_CASE).asBoolean();
+ keepsEnds = TokenizerSettings.keepsEnds(files);
         maxTokens = Math.min(positions, config.path(LENGTH).asInt(positions));
         tokenizer = new TextTokenizer(Tables.at(files, "tokenizer.json"), maxTokens, limit);
     }
 
-    private static JsonNode parse(byte[] json) {
+    /** The content of a preprocessing file; missing if there is none. */
+ static JsonNode settings(Map<String, byte[]> files, String name) {
         try {
-            return JSON.readTree(json);
+            return JSON.readTree(files.getOrDefault(name, new byte[0]));
         } catch (IOException e) {
             throw new DataException(
                     DataException.Reason.MODEL_MALFORMED,
-                    "the model's " + SentenceModules.TEXT_CONFIG + " is not valid JSON",
+                    "the model's " + name + " is not valid JSON",
                     "fetch the model again",
                     e);
         }
@@ -88,7 +91,7 @@ public final class SentenceTokenizer implements AutoCloseable {
         return lowerCase ? kept.toLowerCase(Locale.ROOT) : kept;
     }
 
-    /** Whether {@link #prepare} drops the end of the text. */
+    /** Whether {@link #prepare} drops a part of the text. */
     boolean clips(String text) {
         return (configured ? text.strip() : text).length() > MAX_CHARS_PER_TOKEN * maxTokens;
     }
@@ -99,6 +102,10 @@ public final class SentenceTokenizer implements AutoCloseable {
 
     private String clip(String text) {
         int end = Math.min(text.length(), MAX_CHARS_PER_TOKEN * maxTokens);
+        if (keepsEnds) {
+            int start = text.length() - end;
+            return text.substring(start > 0 && Character.isLowSurrogate(text.charAt(start)) ? start + 1 : start);
+        }
         boolean splitsPair = end < text.length() && Character.isLowSurrogate(text.charAt(end));
         return text.substring(0, splitsPair ? end - 1 : end);
     }

@@ -14,7 +14,7 @@ import computer.autonet.port.training.Quantization;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Chooses between the backbones of the family {@code bert}: an encoder, or the decoder of Qwen3-Embedding (KERNEL-08). */
+/** Chooses between the backbones of the family {@code bert}: an encoder, or the decoder of Qwen3-Embedding or Qwen3-Reranker (KERNEL-08). */
 public final class Backbones {
     private static final String CONFIG = "config.json";
     private static final int CLASSIC_TOKENS = 512;
@@ -30,9 +30,9 @@ public final class Backbones {
                         .equals(DecoderBackbone.TYPE);
     }
 
-    /** Whether the folder has such a decoder, and pools its states. */
+    /** Whether the folder has such a decoder, and turns its states into a vector or a score. */
     public static boolean hasPooledDecoder(Path folder) {
-        return hasDecoder(folder) && SentenceModules.hasPooling(folder);
+        return hasDecoder(folder) && (SentenceModules.hasPooling(folder) || LogitScore.isStepOf(folder));
     }
 
     /** The backbone of a Hugging Face folder, which needs no weights yet. */

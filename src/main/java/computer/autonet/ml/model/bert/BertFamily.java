@@ -177,7 +177,11 @@ public final class BertFamily extends CpuFamily {
                             + ", but the encoder reads " + shape.positions() + " from " + shape.vocabulary(),
                     "use the tokenizer that belongs to this model");
         }
-        shape.requireRoom(tokens.maxLength(), loraRank);
+        if (loraRank == 0) {
+            shape.requireRoomToRun(tokens.maxLength());
+        } else {
+            shape.requireRoom(tokens.maxLength(), loraRank);
+        }
     }
 
     @Override

@@ -1,5 +1,7 @@
 package computer.autonet.ml.model.bert;
 
+import computer.autonet.ml.tensor.kernel.NativeKernels;
+import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import computer.autonet.ml.model.FrozenBlobs;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.LocalAttention;
@@ -157,14 +159,41 @@ public record EncoderShape(
 
     @Override
     public void requireRoom(int maxTokens, int loraRank) {
-        long weights = tensors().values().stream()
-                .mapToLong(dimensions -> Arrays.stream(dimensions).reduce(1, Math::multiplyExact))
+        // Weights are held as blobs, as floats, and packed for each direction in use.
+        requireHeap(heapBytes((loraRank > 0 ? 4 : 3) * size("") + activations(maxTokens) * (loraRank > 0 ? layers + 1 : 1)));
+    }
+
+    @Override
+    public void requireRoomToRun(int maxTokens) {
+        requireHeap(heapToRun(maxTokens, modernBert.isEmpty() && CpuFeatures.kernels() instanceof NativeKernels));
+    }
+
+    /**
+     * Embeddings stay in their blobs. So do the layers of a pass on the native kernels, beside which their 8-bit form may be held.
+     * Otherwise they are also decoded and packed.
+     */
+    long heapToRun(int maxTokens, boolean nativePass) {
+        return heapBytes(size("") + (nativePass ? size(LAYERS) / 3 : 2 * size(LAYERS)) + activations(maxTokens));
+    }
+
+    /** The values of the tensors whose names start with this prefix. */
+    private long size(String prefix) {
+        return tensors().entrySet().stream()
+                .filter(tensor -> tensor.getKey().startsWith(prefix))
+                .mapToLong(tensor -> Arrays.stream(tensor.getValue()).reduce(1, Math::multiplyExact))
                 .sum();
-        long perToken = activationsPerToken() + (long) heads * maxTokens;
-        long activations =
-                perToken * Math.max(BertNetwork.MICRO_BATCH_TOKENS, maxTokens) * (loraRank > 0 ? layers + 1 : 1);
-        // Weights are held as blobs, as floats, and packed for each direction in use. A quarter of the heap stays free.
-        long bytes = Float.BYTES * ((loraRank > 0 ? 4 : 3) * weights + activations) * 4 / 3;
+    }
+
+    private long activations(int maxTokens) {
+        return (activationsPerToken() + (long) heads * maxTokens) * Math.max(BertNetwork.MICRO_BATCH_TOKENS, maxTokens);
+    }
+
+    /** A quarter of the heap stays free. */
+    private static long heapBytes(long floats) {
+        return Float.BYTES * floats * 4 / 3;
+    }
+
+    private static void requireHeap(long bytes) {
         if (bytes > Runtime.getRuntime().maxMemory()) {
             throw new TrainingException(
                     Reason.ENGINE_UNAVAILABLE,

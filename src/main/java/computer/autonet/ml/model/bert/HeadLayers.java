@@ -1,5 +1,6 @@
 package computer.autonet.ml.model.bert;
 
+import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.model.NeuralNetwork;
@@ -51,8 +52,8 @@ enum HeadLayers {
         return tensors;
     }
 
-    /** The logits for each row of {@code states}. */
-    <T> T apply(Ops<T> ops, FrozenWeights frozen, EncoderShape shape, T states) {
+    /** The logits for each row of {@code states}. Only an encoder has other layers than {@link #LINEAR}. */
+    <T> T apply(Ops<T> ops, FrozenWeights frozen, TextBackbone shape, T states) {
         Function<String, T> tensors = name -> ops.frozen(frozen.get(name));
         T hidden = switch (this) {
             case LINEAR -> states;
@@ -63,7 +64,7 @@ enum HeadLayers {
                         ops.gelu(NeuralNetwork.linear(ops, tensors, DENSE, states)),
                         tensors.apply(NORM + ".weight"),
                         ops.constant(FloatMatrix.zeros(1, shape.width())),
-                        shape.epsilon());
+                        ((EncoderShape) shape).epsilon());
         };
         return NeuralNetwork.linear(ops, tensors, OUTPUT, hidden);
     }

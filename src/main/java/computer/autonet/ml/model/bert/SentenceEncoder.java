@@ -42,7 +42,7 @@ public final class SentenceEncoder {
         Pooling pooling = declaredPooling(folder);
         TextBackbone.Checkpoint source = Backbones.open(folder);
         TextBackbone backbone = source.backbone();
-        backbone.requireRoom(Math.min(BertNetwork.MICRO_BATCH_TOKENS, backbone.positions()), 0);
+        backbone.requireRoomToRun(Math.min(BertNetwork.MICRO_BATCH_TOKENS, backbone.positions()));
         var frozen = new FrozenWeights(source.weights().get());
         var encoder = new PooledEncoder(backbone, frozen, 0, pooling);
         frozen.load();

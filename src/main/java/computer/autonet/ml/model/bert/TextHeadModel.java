@@ -1,5 +1,7 @@
 package computer.autonet.ml.model.bert;
 
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.ml.model.FrozenBlobs;
 import computer.autonet.ml.model.DeclaredHead;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.KnownAnswer;
@@ -29,7 +31,7 @@ public final class TextHeadModel {
     /** The type embedding of the second text of a pair. */
     static final String SECOND_TYPE = "head.second_token_type";
 
-    private final EncoderShape shape;
+    private final TextBackbone shape;
     private final FrozenWeights frozen;
     private final TextBackbone.Layers encoder;
     private final HeadLayers head;
@@ -48,7 +50,7 @@ public final class TextHeadModel {
                 .withoutSetting(PretrainedHead.SETTING)
                 .settings());
         boolean perToken = PretrainedHead.of(manifest).orElseThrow() == PretrainedHead.TOKEN;
-        shape = EncoderShape.read(settings);
+        shape = Backbones.read(settings, BlobRef.totalSize(manifest.frozen()));
         head = HeadLayers.read(settings);
         pooling = perToken ? Optional.empty() : Optional.of(Pooling.read(settings));
         settings.requireAllRead();
@@ -59,8 +61,20 @@ public final class TextHeadModel {
         }
         BertFamily.requireFits(shape, tokens, 0);
         objective = Objective.of(schema);
-        frozen = new FrozenWeights(blobs);
-        encoder = shape.declare(frozen, 0);
+        if (shape instanceof EncoderShape) {
+            frozen = new FrozenWeights(blobs);
+            encoder = shape.declare(frozen, 0);
+        } else {
+            byte[] headBlob = blobs.get(DeclaredHead.BLOB);
+            if (headBlob == null || head != HeadLayers.LINEAR || !pooling.equals(Optional.of(Pooling.LAST))) {
+                throw ModelSettings.invalid("decoder has no linear head on its last token");
+            }
+            // A decoder's reader takes all blobs that it is given.
+            var layers = new FrozenWeights(DeclaredHead.withoutHead(new FrozenBlobs(manifest.frozen(), blobs)));
+            encoder = shape.declare(layers, 0);
+            layers.load();
+            frozen = new FrozenWeights(Map.of(DeclaredHead.BLOB, headBlob));
+        }
         frozen.declare(head.tensors(shape.width(), objective.outputs()));
         if (encoder instanceof BertEncoder) {
             frozen.declare(Map.of(SECOND_TYPE, new int[] {1, shape.width()}));

@@ -60,6 +60,14 @@ public final class DecoderBackbone implements TextBackbone {
         });
     }
 
+    /** The weights that turn a state into the logit of one token, in a folder of a whole language model. */
+    public static float[] outputWeights(Path folder, int token) {
+        var source = new DecoderCheckpoint(folder);
+        DecoderShape shape = source.shape();
+        return source.read(shape.head(), new int[] {shape.vocabulary(), shape.width()}, token * shape.width(), shape.width())
+                .values();
+    }
+
     /** From the settings of a manifest whose frozen blobs have this size. */
     public static TextBackbone read(ModelSettings settings, long storedBytes) {
         DecoderShape shape = DecoderShape.read(settings);
@@ -102,6 +110,11 @@ public final class DecoderBackbone implements TextBackbone {
     @Override
     public DeviceFootprint inferenceFootprint(Quantization quantization, int tokens) {
         return DecoderFootprint.ofStates(shape, storedBytes, tokens);
+    }
+
+    @Override
+    public void requireRoomToRun(int maxTokens) {
+        new DecoderMemory(shape, adapter(0), storedBytes).requireStates(MIN_ROWS);
     }
 
     private LoraAdapter adapter(int rank) {

@@ -123,6 +123,12 @@ public final class DecoderMemory {
         requireHeap(needed, Runtime.getRuntime().maxMemory(), () -> "a smaller model or --max-tokens");
     }
 
+    /** For a decoder that embeds or scores texts, and so has no quantization. */
+    void requireStates(int rows) {
+        requireStorable(storedBytes, DecoderBlobs.MAX_BYTES, () -> SMALLER);
+        requireHeap(minimumHeap(rows), Runtime.getRuntime().maxMemory(), () -> SMALLER);
+    }
+
     /** For weights in the checkpoint's encoding. */
     void requireGeneration(Quantization quantization, long heap) {
         if (quantization == Quantization.NONE) {

@@ -1,5 +1,7 @@
 package computer.autonet.ml.model.bert;
 
+import computer.autonet.port.training.Quantization;
+import computer.autonet.ml.inference.ModelLoader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -156,6 +158,14 @@ class BackbonesTest {
     }
 
     @Test
+    void anEncoderThatOnlyRunsNeedsLittleMoreHeapThanItsWeights() {
+        var bgeReranker = new EncoderShape(24, 1_024, 16, 4_096, 250_002, 8_192, 1e-5f);
+        long weights = 2_267_000_000L;
+        assertThat(bgeReranker.heapToRun(512, true)).isBetween(weights * 5 / 4, weights * 7 / 4);
+        assertThat(bgeReranker.heapToRun(512, false)).isBetween(weights * 2, weights * 3);
+    }
+
+    @Test
     void onlyAPoolingMakesAQwen3AnEmbeddingModel() throws IOException {
         String name = TinyCheckpoint.QWEN3_EMBEDDING.write(folder).toString();
         assertThatThrownBy(() -> LanguageModels.load(name, note -> {})).hasMessageContaining("is an embedding model");
@@ -167,7 +177,7 @@ class BackbonesTest {
     }
 
     @Test
-    void aQwen3WithALanguageModelsWeightsGeneratesDespiteAPoolingAndNeedsNoHub() throws IOException {
+    void aQwen3WithALanguageModelsWeightsEmbedsIfItPoolsAndOtherwiseNeedsNoHub() throws IOException {
         Path repository = folder.resolve("hub/models--some--qwen");
         Files.writeString(Files.createDirectories(repository.resolve("refs")).resolve("main"), "abc");
         Path model = TinyCheckpoint.QWEN3_EMBEDDING.write(repository.resolve("snapshots/abc"), "model.");
@@ -175,9 +185,8 @@ class BackbonesTest {
         List<String> notes = new ArrayList<>();
         var hub = new ModelHub(Map.of("HF_HOME", folder.toString(), "HF_HUB_OFFLINE", "1"), notes::add);
 
-        assertThat(PretrainedModel.isEncoder(model.toString(), hub)).isFalse();
-        assertThat(LanguageModels.load(model.toString(), note -> {}).manifest().family())
-                .isEqualTo("llama");
+        assertThat(PretrainedModel.isEncoder(model.toString(), hub)).isTrue();
+        assertThat(ModelLoader.cpu(1).sentenceEncoder(model, Quantization.NONE).width()).isEqualTo(TinyCheckpoint.WIDTH);
 
         Files.delete(model.resolve("modules.json"));
         assertThat(PretrainedModel.isEncoder("some/qwen", hub)).isFalse();

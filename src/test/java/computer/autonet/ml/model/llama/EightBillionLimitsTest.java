@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** LLAMA-10: the dimensions of Llama 3.1 8B, Qwen3-8B and Mistral 7B v0.3. */
+/** LLAMA-10: the dimensions of Llama 3.1 8B, Qwen3-8B, Qwen2.5-7B and Mistral 7B v0.3. */
 class EightBillionLimitsTest {
     /** The collector does not count a survivor space. */
     private static final long HEAP = EightBillion.HEAP_BYTES - (40 << 20);
@@ -31,6 +31,11 @@ class EightBillionLimitsTest {
                  "num_attention_heads": 32, "num_key_value_heads": 8, "vocab_size": 151936, "max_position_embeddings": 40960,
                  "rope_scaling": null, "rope_theta": 1000000, "sliding_window": null, "use_sliding_window": false,
                  "tie_word_embeddings": false, "torch_dtype": "bfloat16"}
+                """, """
+                {"model_type": "qwen2", "num_hidden_layers": 28, "hidden_size": 3584, "intermediate_size": 18944,
+                 "num_attention_heads": 28, "num_key_value_heads": 4, "vocab_size": 152064, "max_position_embeddings": 32768,
+                 "rope_theta": 1000000.0, "sliding_window": 131072, "use_sliding_window": false, "tie_word_embeddings": false,
+                 "torch_dtype": "bfloat16"}
                 """, """
                 {"model_type": "mistral", "num_hidden_layers": 32, "hidden_size": 4096, "intermediate_size": 14336,
                  "num_attention_heads": 32, "num_key_value_heads": 8, "vocab_size": 32768, "max_position_embeddings": 32768,
