@@ -1,9 +1,9 @@
 package computer.autonet.ml.hub;
 
-import computer.autonet.ml.model.bert.LogitScore;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.model.ConfigFile;
+import computer.autonet.ml.model.bert.LogitScore;
 import computer.autonet.ml.model.bert.SentenceModules;
 import computer.autonet.ml.model.vision.ImageProcessor;
 import computer.autonet.ml.weights.Safetensors;
@@ -135,7 +135,8 @@ public enum KnownKeys {
         if (closed) {
             throw refusal(file, named);
         }
-        notes.accept("warning: Autonet does not know " + named + " in the model's " + file + ", and runs the model without");
+        notes.accept(
+                "warning: Autonet does not know " + named + " in the model's " + file + ", and runs the model without");
     }
 
     private void collectUnknown(String prefix, JsonNode object, List<String> unknown) {
@@ -147,7 +148,10 @@ public enum KnownKeys {
             for (var rule : restricted.entrySet()) {
                 if (matches(rule.getKey(), key)) {
                     if (!value.isValueNode() || !rule.getValue().contains(value.asText())) {
-                        throw refusal(file, Safetensors.quote(key) + (value.isValueNode() ? " as " + Safetensors.quote(value.asText()) : ""));
+                        throw refusal(
+                                file,
+                                Safetensors.quote(key)
+                                        + (value.isValueNode() ? " as " + Safetensors.quote(value.asText()) : ""));
                     }
                     return;
                 }

@@ -1,11 +1,10 @@
 package computer.autonet.ml.hub;
 
-import java.util.stream.Stream;
-import computer.autonet.ml.model.ConfigFile;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.image.Resampling;
+import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.vision.BackboneConfig;
 import computer.autonet.ml.model.vision.ImageProcessor;
 import computer.autonet.port.file.PathNames;
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 
 /** A pretrained image model. Its configuration is fetched and checked at once, and its weights only on request (VISION-02). */
 public final class PretrainedBackbone {

@@ -1,9 +1,5 @@
 package computer.autonet.ml.hub;
 
-import java.util.stream.Collectors;
-import computer.autonet.ml.weights.Safetensors;
-import computer.autonet.ml.model.bert.Backbones;
-import computer.autonet.ml.model.bert.SentenceModules;
 import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,11 +7,14 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.data.text.SamplingDefaults;
 import computer.autonet.ml.model.ConfigFile;
+import computer.autonet.ml.model.bert.Backbones;
+import computer.autonet.ml.model.bert.SentenceModules;
 import computer.autonet.ml.model.llama.Architecture;
 import computer.autonet.ml.model.llama.DecoderCheckpoint;
 import computer.autonet.ml.model.llama.DecoderMemory;
 import computer.autonet.ml.model.llama.DecoderShape;
 import computer.autonet.ml.model.llama.LlamaConfig;
+import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.Quantization;
 import java.io.IOException;
@@ -27,6 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -73,9 +73,14 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape,
         if (hub.unusualFile(name, SentenceModules.MODULES, MAX_SMALL_FILE_BYTES).isPresent()) {
             throw new DataException(
                     DataException.Reason.MODEL_UNSUPPORTED,
-                    name + (SentenceModules.hasPooling(folder) ? " is an embedding model" : " is a reranker or another encoder")
+                    name
+                            + (SentenceModules.hasPooling(folder)
+                                    ? " is an embedding model"
+                                    : " is a reranker or another encoder")
                             + ", and generates no text: its " + SentenceModules.MODULES + " lists "
-                            + SentenceModules.steps(folder).stream().map(Safetensors::quote).collect(Collectors.joining(", ")),
+                            + SentenceModules.steps(folder).stream()
+                                    .map(Safetensors::quote)
+                                    .collect(Collectors.joining(", ")),
                     Backbones.hasPooledDecoder(folder)
                             ? "serve it, or give predict a file of texts"
                             : "use an encoder, Qwen3-Embedding or Qwen3-Reranker, because other decoders only generate");
@@ -83,7 +88,8 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape,
         if (!json(ModelHub.CONFIG).path("is_causal").asBoolean(true)) {
             throw KnownKeys.refusal(ModelHub.CONFIG, "is_causal as false");
         }
-        Stream.of(KnownKeys.MODEL, KnownKeys.TOKENIZER, KnownKeys.GENERATION).forEach(keys -> keys.check(folder, hub::note));
+        Stream.of(KnownKeys.MODEL, KnownKeys.TOKENIZER, KnownKeys.GENERATION)
+                .forEach(keys -> keys.check(folder, hub::note));
     }
 
     /** Fetches what reading a corpus needs. {@link #fetchForTraining} completes the folder. */

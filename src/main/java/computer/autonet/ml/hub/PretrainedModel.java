@@ -1,23 +1,21 @@
 package computer.autonet.ml.hub;
 
-import computer.autonet.ml.model.llama.LlamaConfig;
-import computer.autonet.ml.model.bert.LogitScore;
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import computer.autonet.ml.data.text.TokenizerSettings;
-import computer.autonet.ml.data.ReaderRevision;
-import computer.autonet.ml.data.ReaderFeature;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import computer.autonet.ml.data.ReaderFeature;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.text.SentenceTokenizer;
+import computer.autonet.ml.data.text.TokenizerSettings;
 import computer.autonet.ml.data.text.WordPieceVocabulary;
 import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.bert.Backbones;
 import computer.autonet.ml.model.bert.BertConfig;
+import computer.autonet.ml.model.bert.LogitScore;
 import computer.autonet.ml.model.bert.SentenceModules;
 import computer.autonet.ml.model.llama.DecoderCheckpoint;
+import computer.autonet.ml.model.llama.LlamaConfig;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.ExampleSchema;
 import java.io.IOException;
@@ -27,7 +25,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A local folder with the config, tokenizer and weights of a pretrained text encoder. */
 public record PretrainedModel(Path folder) {
@@ -68,7 +68,8 @@ public record PretrainedModel(Path folder) {
         KnownKeys.MODEL.check(model.folder, hub::note);
         fetchSettings(nameOrFolder, hub);
         if (LogitScore.isStepOf(model.folder)) {
-            Stream.of(LogitScore.CONFIG, PretrainedDecoder.TEMPLATE).forEach(file -> hub.optionalFile(nameOrFolder, file, MAX_CONFIG_BYTES));
+            Stream.of(LogitScore.CONFIG, PretrainedDecoder.TEMPLATE)
+                    .forEach(file -> hub.optionalFile(nameOrFolder, file, MAX_CONFIG_BYTES));
         }
         var unused = model.tokenizerSettings();
         KnownKeys.TOKENIZER.check(model.folder, hub::note);
@@ -84,12 +85,11 @@ public record PretrainedModel(Path folder) {
         fetchTokenizer(nameOrFolder, hub);
         if (hub.optionalFile(nameOrFolder, SentenceModules.MODULES, MAX_CONFIG_BYTES)
                 .isPresent()) {
-            for (String name : List.of(
-                    SentenceModules.POOLING, SentenceModules.PROMPTS, SentenceModules.TEXT_CONFIG)) {
+            for (String name : List.of(SentenceModules.POOLING, SentenceModules.PROMPTS, SentenceModules.TEXT_CONFIG)) {
                 var unused = hub.optionalFile(nameOrFolder, name, MAX_CONFIG_BYTES);
             }
         }
-        }
+    }
 
     private static void fetchWeights(String nameOrFolder, boolean decoder, ModelHub hub) {
         if (decoder) {
@@ -103,7 +103,8 @@ public record PretrainedModel(Path folder) {
     public boolean hasSetFitHead(String nameOrFolder, ModelHub hub) {
         return SentenceModules.hasPooling(folder)
                 && Stream.of("config_setfit.json", "model_head.pkl")
-                        .anyMatch(file -> hub.unusualFile(nameOrFolder, file, MAX_TOKENIZER_BYTES).isPresent());
+                        .anyMatch(file -> hub.unusualFile(nameOrFolder, file, MAX_TOKENIZER_BYTES)
+                                .isPresent());
     }
 
     /** A model without a tokenizer.json may have BERT's vocab.txt. */
@@ -123,7 +124,9 @@ public record PretrainedModel(Path folder) {
     public int tokenLimit() {
         double limit = sentenceConfig(SentenceModules.TEXT_CONFIG)
                 .path("max_seq_length")
-                .asDouble(optionalConfig(TOKENIZER_CONFIG).path("model_max_length").asDouble());
+                .asDouble(optionalConfig(TOKENIZER_CONFIG)
+                        .path("model_max_length")
+                        .asDouble());
         return limit >= 1 ? (int) limit : Integer.MAX_VALUE;
     }
 
@@ -194,24 +197,32 @@ public record PretrainedModel(Path folder) {
 
     /** The same for a training, whose record may ask for the tokenizer of an earlier release. */
     public Map<String, byte[]> textFiles(ReaderRevision revision) {
-        return revision.has(ReaderFeature.TOKENIZER_SETTINGS) ? textFiles() : withTextConfig(Map.of(ModelHub.TOKENIZER, tokenizer()));
+        return revision.has(ReaderFeature.TOKENIZER_SETTINGS)
+                ? textFiles()
+                : withTextConfig(Map.of(ModelHub.TOKENIZER, tokenizer()));
     }
 
     private Map<String, byte[]> withTextConfig(Map<String, byte[]> tokenizer) {
         Map<String, byte[]> files = new TreeMap<>(tokenizer);
         if (Files.exists(folder.resolve(SentenceModules.MODULES))) {
-            files.put(SentenceModules.TEXT_CONFIG,
-                        SentenceTokenizer.configFile(
-                                optionalConfig(SentenceModules.TEXT_CONFIG),
-                                optionalConfig(TOKENIZER_CONFIG),
-                                Backbones.tokenLimit(Backbones.describe(folder))));
+            files.put(
+                    SentenceModules.TEXT_CONFIG,
+                    SentenceTokenizer.configFile(
+                            optionalConfig(SentenceModules.TEXT_CONFIG),
+                            optionalConfig(TOKENIZER_CONFIG),
+                            Backbones.tokenLimit(Backbones.describe(folder))));
         }
         return files;
     }
 
     /** The tokenizer and the chat template of a model that is built on a decoder. */
     public Map<String, byte[]> chatFiles() {
-        return new PretrainedDecoder(folder, "", LlamaConfig.read(folder.resolve(ModelHub.CONFIG)).shape(), false).tokenizerFiles();
+        return new PretrainedDecoder(
+                        folder,
+                        "",
+                        LlamaConfig.read(folder.resolve(ModelHub.CONFIG)).shape(),
+                        false)
+                .tokenizerFiles();
     }
 
     public TokenizerSettings tokenizerSettings() {

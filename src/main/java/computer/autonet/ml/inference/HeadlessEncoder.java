@@ -1,6 +1,5 @@
 package computer.autonet.ml.inference;
 
-import computer.autonet.port.training.Quantization;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.model.DeclaredHead;
@@ -9,6 +8,7 @@ import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Quantization;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,7 +24,7 @@ public final class HeadlessEncoder {
         if (!use.embed()
                 || !(function instanceof MarketFunction.Model model)
                 || !Quantization.isEncoder(model.manifest())
- || PretrainedHead.of(model.manifest())
+                || PretrainedHead.of(model.manifest())
                         .filter(TEXT_HEADS::contains)
                         .isEmpty()) {
             return function;

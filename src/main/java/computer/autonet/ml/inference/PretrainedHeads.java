@@ -1,15 +1,5 @@
 package computer.autonet.ml.inference;
 
-import computer.autonet.ml.data.text.ChatTokenizer;
-import computer.autonet.ml.model.bert.Backbones;
-import computer.autonet.ml.model.bert.LogitScore;
-import java.util.stream.Collectors;
-import java.util.TreeMap;
-import computer.autonet.ml.weights.Safetensors;
-import computer.autonet.ml.model.bert.SentenceSettings;
-import computer.autonet.ml.data.text.HeadPrompt;
-import computer.autonet.ml.data.text.TokenizerSettings;
-import computer.autonet.ml.hub.KnownKeys;
 import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,16 +7,24 @@ import computer.autonet.base.Bytes;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.image.PixelGrid;
+import computer.autonet.ml.data.text.ChatTokenizer;
+import computer.autonet.ml.data.text.HeadPrompt;
+import computer.autonet.ml.data.text.TokenizerSettings;
+import computer.autonet.ml.hub.KnownKeys;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.hub.PretrainedBackbone;
 import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.DeclaredHead;
 import computer.autonet.ml.model.FrozenBlobs;
+import computer.autonet.ml.model.bert.Backbones;
+import computer.autonet.ml.model.bert.LogitScore;
 import computer.autonet.ml.model.bert.SentenceModules;
+import computer.autonet.ml.model.bert.SentenceSettings;
 import computer.autonet.ml.model.bert.TextHeadCheckpoint;
 import computer.autonet.ml.model.vision.BackboneConfig;
 import computer.autonet.ml.model.vision.ImageHeadCheckpoint;
+import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.market.TokenRows;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
@@ -39,9 +37,11 @@ import computer.autonet.support.UserError;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Reads pretrained models with the task heads that their files declare (FUNC-07). A head that cannot be computed is refused. */
 public final class PretrainedHeads {
@@ -73,29 +73,37 @@ public final class PretrainedHeads {
         requireSteps(pretrained, List.of("Transformer", LogitScore.STEP));
         JsonNode text = pretrained.sentenceConfig(SentenceModules.TEXT_CONFIG);
         if (!text.at("/modality_config/message/format").asText().equals("flat")) {
-            throw KnownKeys.refusal(SentenceModules.TEXT_CONFIG, "a LogitScore on other inputs than flat messages (modality_config)");
+            throw KnownKeys.refusal(
+                    SentenceModules.TEXT_CONFIG, "a LogitScore on other inputs than flat messages (modality_config)");
         }
         Map<String, byte[]> files = new TreeMap<>(pretrained.chatFiles());
         if (TokenizerSettings.keepsEnds(files)) {
             throw KnownKeys.refusal(ChatTokenizer.CONFIG, "truncation_side as left for a chat");
         }
         files.putAll(HeadPrompt.ofChat(
-                prompt(pretrained), text.at("/processing_kwargs/chat_template/add_generation_prompt").asBoolean()));
+                prompt(pretrained),
+                text.at("/processing_kwargs/chat_template/add_generation_prompt")
+                        .asBoolean()));
         files.put(LABELS, MarketJson.write(JSON.valueToTree(List.of("LABEL_0"))).toArray());
         return withFiles(
-                LogitScore.design(pretrained.folder(), pretrained.sentenceConfig(LogitScore.CONFIG), pretrained.tokenLimit()),
+                LogitScore.design(
+                        pretrained.folder(), pretrained.sentenceConfig(LogitScore.CONFIG), pretrained.tokenLimit()),
                 files);
     }
 
     private static SavedModel withHead(PretrainedModel pretrained, DeclaredHead head) {
         requireSteps(pretrained, List.of("Transformer"));
-        if (pretrained.sentenceConfig(SentenceModules.TEXT_CONFIG).path("modality_config").has("message")) {
+        if (pretrained
+                .sentenceConfig(SentenceModules.TEXT_CONFIG)
+                .path("modality_config")
+                .has("message")) {
             throw KnownKeys.refusal(SentenceModules.TEXT_CONFIG, "a chat template for an encoder (modality_config)");
         }
         TextHeadCheckpoint checkpoint = orRefuse(head, () -> new TextHeadCheckpoint(pretrained.folder(), head));
         // A tagger reads all of a text, and counts its offsets from the start.
         boolean tags = head.is("TokenClassification");
-        TokenizerSettings settings = tags ? pretrained.tokenizerSettings().keepingStarts() : pretrained.tokenizerSettings();
+        TokenizerSettings settings =
+                tags ? pretrained.tokenizerSettings().keepingStarts() : pretrained.tokenizerSettings();
         Map<String, byte[]> files = new TreeMap<>(settings.files(pretrained.tokenizer()));
         files.put(LABELS, MarketJson.write(JSON.valueToTree(head.labels())).toArray());
         if (!tags) {
@@ -116,7 +124,10 @@ public final class PretrainedHeads {
                     SentenceModules.MODULES,
                     "the steps " + steps.stream().map(Safetensors::quote).collect(Collectors.joining(", ")));
         }
-        if (pretrained.sentenceConfig(SentenceModules.TEXT_CONFIG).path("do_lower_case").asBoolean()) {
+        if (pretrained
+                .sentenceConfig(SentenceModules.TEXT_CONFIG)
+                .path("do_lower_case")
+                .asBoolean()) {
             throw KnownKeys.refusal(SentenceModules.TEXT_CONFIG, "do_lower_case for a head");
         }
     }

@@ -1,14 +1,13 @@
 package computer.autonet.ml.model;
 
-import computer.autonet.base.Tables;
-import computer.autonet.port.training.LazyBlobs;
-import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.base.Tables;
 import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.LazyBlobs;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainingException;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -123,7 +123,11 @@ public record DeclaredHead(String architecture, JsonNode config) {
         Map<String, Supplier<byte[]>> contents = sources(encoder);
         references.put(BLOB, BlobRef.of(blob));
         contents.put(BLOB, () -> blob);
-        return new FrozenBlobs(references, encoder.contents() instanceof LazyBlobs ? LazyBlobs.of(contents) : new TreeMap<>(LazyBlobs.of(contents)));
+        return new FrozenBlobs(
+                references,
+                encoder.contents() instanceof LazyBlobs
+                        ? LazyBlobs.of(contents)
+                        : new TreeMap<>(LazyBlobs.of(contents)));
     }
 
     /** The blobs of the backbone alone. */

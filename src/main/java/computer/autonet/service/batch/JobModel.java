@@ -180,8 +180,7 @@ public record JobModel(
 
     static void requireHeap(ModelDefinition definition) {
         if (definition instanceof ModelManifest manifest
-                && leastHeap(manifest)
-                        > Runtime.getRuntime().maxMemory()) {
+                && leastHeap(manifest) > Runtime.getRuntime().maxMemory()) {
             throw CliException.users(
                     "MODEL_UNUSABLE",
                     "the model does not fit in this machine's heap",

@@ -127,8 +127,9 @@ public record ServedModels(
                 name,
                 Optional.empty(),
                 Quantization.isEncoder(saved.manifest())
- ? Optional.of(new LocalEmbeddingModel(model.map(TextHeadModel::embeddings), pretrained.textFiles(), model, true, texts))
- : Optional.empty(),
+                        ? Optional.of(new LocalEmbeddingModel(
+                                model.map(TextHeadModel::embeddings), pretrained.textFiles(), model, true, texts))
+                        : Optional.empty(),
                 head.map(ServedTextHead::predictions),
                 head,
                 false);

@@ -1,6 +1,5 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.hub.PretrainedModel;
 import java.io.IOException;
 import java.nio.file.Path;

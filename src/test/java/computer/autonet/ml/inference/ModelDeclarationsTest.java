@@ -49,14 +49,17 @@ class ModelDeclarationsTest {
         Path path = folder.resolve(file);
         ObjectNode json = Files.exists(path) ? (ObjectNode) JSON.readTree(path.toFile()) : JSON.createObjectNode();
         Files.createDirectories(path.resolveSibling(""));
-        Files.writeString(path, json.setAll((ObjectNode) JSON.readTree("{" + entries + "}")).toString());
+        Files.writeString(
+                path,
+                json.setAll((ObjectNode) JSON.readTree("{" + entries + "}")).toString());
     }
 
     private void steps(String... types) throws IOException {
         Files.writeString(
                 folder.resolve("modules.json"),
                 Arrays.stream(types)
-                        .map(type -> "{\"path\": \"1_%s\", \"type\": \"sentence_transformers.models.%s\"}".formatted(type, type))
+                        .map(type -> "{\"path\": \"1_%s\", \"type\": \"sentence_transformers.models.%s\"}"
+                                .formatted(type, type))
                         .collect(Collectors.joining(",", "[", "]")));
         declare("1_Pooling/config.json", "");
     }
@@ -65,10 +68,17 @@ class ModelDeclarationsTest {
     private String read(EncoderUse use, String... texts) {
         LocalFunction local = function(use);
         var manifest = ((MarketFunction.Model) local.function()).manifest();
-        Map<String, byte[]> files = local.blobs().readAll(manifest.preprocessing()).toCompletableFuture().join();
-        try (var tokenizer = new InputTokenizer(files, manifest.schema().input().textPart().orElseThrow().maxLength())) {
+        Map<String, byte[]> files = local.blobs()
+                .readAll(manifest.preprocessing())
+                .toCompletableFuture()
+                .join();
+        try (var tokenizer = new InputTokenizer(
+                files, manifest.schema().input().textPart().orElseThrow().maxLength())) {
             Optional<String> query = texts.length == 2 ? Optional.of(texts[0]) : Optional.empty();
-            return Arrays.stream(tokenizer.encode(query, texts[texts.length - 1]).input().ids())
+            return Arrays.stream(tokenizer
+                            .encode(query, texts[texts.length - 1])
+                            .input()
+                            .ids())
                     .mapToObj(TinyHeads.VOCABULARY::get)
                     .collect(Collectors.joining(" "));
         }
@@ -85,9 +95,12 @@ class ModelDeclarationsTest {
         assertThat(read(EncoderUse.OWN_JOB, "GOOD")).isEqualTo("[CLS] [UNK] [SEP]");
 
         declare("tokenizer_config.json", "\"do_lower_case\": true");
-        assertThat(List.of(read(EncoderUse.OWN_JOB, "GOOD"), read(EMBED, "GOOD"))).containsOnly("[CLS] good [SEP]");
-        assertThat(model.textFiles(ReaderRevision.FIFTH).get(ModelHub.TOKENIZER)).isEqualTo(cased);
-        assertThat(model.textFiles(ReaderRevision.SIXTH).get(ModelHub.TOKENIZER)).isNotEqualTo(cased);
+        assertThat(List.of(read(EncoderUse.OWN_JOB, "GOOD"), read(EMBED, "GOOD")))
+                .containsOnly("[CLS] good [SEP]");
+        assertThat(model.textFiles(ReaderRevision.FIFTH).get(ModelHub.TOKENIZER))
+                .isEqualTo(cased);
+        assertThat(model.textFiles(ReaderRevision.SIXTH).get(ModelHub.TOKENIZER))
+                .isNotEqualTo(cased);
 
         declare("tokenizer_config.json", "\"tokenizer_class\": \"PreTrainedTokenizerFast\"");
         assertThat(model.textFiles().get(ModelHub.TOKENIZER)).isEqualTo(cased);
@@ -114,7 +127,9 @@ class ModelDeclarationsTest {
         TinyHeads.reranker(folder);
         MarketFunction bare = function(EncoderUse.OWN_JOB).function();
         steps("Transformer");
-        declare("config_sentence_transformers.json", "\"model_type\": \"CrossEncoder\", \"prompts\": {\"q\": \"good \"}");
+        declare(
+                "config_sentence_transformers.json",
+                "\"model_type\": \"CrossEncoder\", \"prompts\": {\"q\": \"good \"}");
         assertThat(function(EncoderUse.OWN_JOB).function()).isEqualTo(bare);
 
         declare("config_sentence_transformers.json", "\"default_prompt_name\": \"q\"");
@@ -147,7 +162,9 @@ class ModelDeclarationsTest {
     void aKeyThatTransformersOnlyKeepsIsNamedUnlessItIsKnownToBeHarmless() throws IOException {
         TinyHeads.classifier(folder);
         MarketFunction plain = function(EncoderUse.OWN_JOB).function();
-        declare("config.json", "\"hidden_dropout_prob\": 0.1, \"pruned_heads\": {}, \"new\": null, \"_name_or_path\": \"a\"");
+        declare(
+                "config.json",
+                "\"hidden_dropout_prob\": 0.1, \"pruned_heads\": {}, \"new\": null, \"_name_or_path\": \"a\"");
         assertThat(function(EncoderUse.OWN_JOB).function()).isEqualTo(plain);
         assertThat(notes).isEmpty();
 
@@ -180,7 +197,8 @@ class ModelDeclarationsTest {
         TinyLlama.write(folder);
         steps("Transformer", step);
         assertThatThrownBy(() -> function(EncoderUse.OWN_JOB)).hasMessageContainingAll("generates no text", step);
-        assertThatThrownBy(() -> LanguageModels.load(folder.toString(), notes::add)).hasMessageContaining(step);
+        assertThatThrownBy(() -> LanguageModels.load(folder.toString(), notes::add))
+                .hasMessageContaining(step);
     }
 
     @Test

@@ -61,7 +61,8 @@ public final class HeadPrompt implements AutoCloseable {
     private int[] ending(ChatTokenizer tokenizer) {
         int[] first = encode(tokenizer, "0", "0");
         int[] second = encode(tokenizer, "1 2 3 4", "1 2 3 4");
-        if (Arrays.equals(second, encode(tokenizer, "0", "1 2 3 4")) || Arrays.equals(second, encode(tokenizer, "1 2 3 4", "0"))) {
+        if (Arrays.equals(second, encode(tokenizer, "0", "1 2 3 4"))
+                || Arrays.equals(second, encode(tokenizer, "1 2 3 4", "0"))) {
             throw new DataException(
                     DataException.Reason.MODEL_UNSUPPORTED,
                     "the reranker's chat template leaves out the message of the role query or document",
@@ -88,11 +89,14 @@ public final class HeadPrompt implements AutoCloseable {
     /** The tokens of a text or a pair with the prompt, up to {@code maxTokens}, which is also the limit of {@code plain}. */
     TextTokenizer.Tokens tokens(Optional<String> query, String text, TextTokenizer plain, int maxTokens) {
         if (chat == null) {
-            return query.isPresent() ? plain.tokens(Optional.of(prompt + query.get()), text) : plain.tokens(query, prompt + text);
+            return query.isPresent()
+                    ? plain.tokens(Optional.of(prompt + query.get()), text)
+                    : plain.tokens(query, prompt + text);
         }
         int[] all = encode(
                 chat,
-                query.orElseThrow(() -> new UserError("INPUT_INVALID", "this reranker scores only pairs", "give each text a query")),
+                query.orElseThrow(() ->
+                        new UserError("INPUT_INVALID", "this reranker scores only pairs", "give each text a query")),
                 text);
         int[] ids = Arrays.copyOf(all, Math.min(all.length, maxTokens));
         boolean cut = ids.length < all.length;

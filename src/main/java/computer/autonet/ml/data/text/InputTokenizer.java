@@ -43,7 +43,7 @@ public final class InputTokenizer implements AutoCloseable {
 
     private final SentenceTokenizer sentences;
     private final TokenCoverage coverage;
- private final HeadPrompt prompt;
+    private final HeadPrompt prompt;
 
     /** The arguments are those of {@link SentenceTokenizer}, which gives the same ids. */
     public InputTokenizer(Map<String, byte[]> files, int positions) {
@@ -87,8 +87,8 @@ public final class InputTokenizer implements AutoCloseable {
     /** The native tokenizer is thread-safe, and so is this. */
     private Read read(Text given) {
         String prepared = prepare(given.text);
-        TextTokenizer.Tokens tokens =
-                prompt.tokens(given.query.map(this::prepare).map(this::readable), prepared, sentences.tokenizer(), maxTokens());
+        TextTokenizer.Tokens tokens = prompt.tokens(
+                given.query.map(this::prepare).map(this::readable), prepared, sentences.tokenizer(), maxTokens());
         boolean clipped = sentences.clips(given.text)
                 || given.query.filter(sentences::clips).isPresent();
         return new Read(prepared, tokens, tokens.cut() || clipped);
@@ -135,6 +135,6 @@ public final class InputTokenizer implements AutoCloseable {
     @Override
     public void close() {
         sentences.close();
- prompt.close();
+        prompt.close();
     }
 }

@@ -24,7 +24,7 @@ public final class SentenceTokenizer implements AutoCloseable {
     private final boolean configured;
     private final boolean lowerCase;
     private final boolean keepsEnds;
- private final int maxTokens;
+    private final int maxTokens;
     private final TextTokenizer tokenizer;
 
     /**
@@ -41,13 +41,13 @@ public final class SentenceTokenizer implements AutoCloseable {
         configured = files.containsKey(SentenceModules.TEXT_CONFIG);
         JsonNode config = settings(files, SentenceModules.TEXT_CONFIG);
         lowerCase = config.path(LOWER_CASE).asBoolean();
- keepsEnds = TokenizerSettings.keepsEnds(files);
+        keepsEnds = TokenizerSettings.keepsEnds(files);
         maxTokens = Math.min(positions, config.path(LENGTH).asInt(positions));
         tokenizer = new TextTokenizer(Tables.at(files, "tokenizer.json"), maxTokens, limit);
     }
 
     /** The content of a preprocessing file; missing if there is none. */
- static JsonNode settings(Map<String, byte[]> files, String name) {
+    static JsonNode settings(Map<String, byte[]> files, String name) {
         try {
             return JSON.readTree(files.getOrDefault(name, new byte[0]));
         } catch (IOException e) {

@@ -43,11 +43,13 @@ public final class TokenizerSettings {
             case "roberta" -> "RobertaTokenizer";
             default -> "PreTrainedTokenizer";
         };
-        type = config.path("tokenizer_class").asText(model.path("tokenizer_class").asText(usual));
+        type = config.path("tokenizer_class")
+                .asText(model.path("tokenizer_class").asText(usual));
         if (!BERT.matcher(type).matches() && !PLAIN.matcher(type).matches()) {
             throw new DataException(
                     DataException.Reason.MODEL_UNSUPPORTED,
-                    "the model's tokenizer_class " + Safetensors.quote(type) + " splits texts in a way that is not supported",
+                    "the model's tokenizer_class " + Safetensors.quote(type)
+                            + " splits texts in a way that is not supported",
                     "choose another model, such as one that is built on XLM-RoBERTa");
         }
     }
@@ -80,7 +82,10 @@ public final class TokenizerSettings {
 
     /** Whether a model with these preprocessing files reads the end of a long text. */
     public static boolean keepsEnds(Map<String, byte[]> files) {
-        return SentenceTokenizer.settings(files, ChatTokenizer.CONFIG).path(SIDE).asText().equals("left");
+        return SentenceTokenizer.settings(files, ChatTokenizer.CONFIG)
+                .path(SIDE)
+                .asText()
+                .equals("left");
     }
 
     /** They precede the vocabulary, whose tree would take up to a second to build. */
@@ -102,16 +107,19 @@ public final class TokenizerSettings {
     }
 
     private ObjectNode apply(ObjectNode sections) {
-        if (BERT.matcher(type).matches() && sections.at("/normalizer/type").asText().equals("BertNormalizer")) {
+        if (BERT.matcher(type).matches()
+                && sections.at("/normalizer/type").asText().equals("BertNormalizer")) {
             copy("do_lower_case", sections, "normalizer", "lowercase");
             copy("tokenize_chinese_chars", sections, "normalizer", "handle_chinese_chars");
             copy("strip_accents", sections, "normalizer", "strip_accents");
         }
-        if (type.startsWith("Roberta") && sections.at("/pre_tokenizer/type").asText().equals("ByteLevel")) {
+        if (type.startsWith("Roberta")
+                && sections.at("/pre_tokenizer/type").asText().equals("ByteLevel")) {
             copy("add_prefix_space", sections, "pre_tokenizer", "add_prefix_space");
         }
         boolean left = config.path(SIDE).asText().equals("left");
-        if (config.hasNonNull(SIDE) && left != sections.at("/truncation/direction").asText().equals("Left")) {
+        if (config.hasNonNull(SIDE)
+                && left != sections.at("/truncation/direction").asText().equals("Left")) {
             // TextTokenizer replaces all but the direction.
             sections.putObject("truncation")
                     .put("direction", left ? "Left" : "Right")

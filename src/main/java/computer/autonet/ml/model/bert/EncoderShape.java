@@ -1,12 +1,12 @@
 package computer.autonet.ml.model.bert;
 
-import computer.autonet.ml.tensor.kernel.NativeKernels;
-import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import computer.autonet.ml.model.FrozenBlobs;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.LocalAttention;
 import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.model.TextBackbone;
+import computer.autonet.ml.tensor.kernel.CpuFeatures;
+import computer.autonet.ml.tensor.kernel.NativeKernels;
 import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.Quantization;
@@ -160,7 +160,8 @@ public record EncoderShape(
     @Override
     public void requireRoom(int maxTokens, int loraRank) {
         // Weights are held as blobs, as floats, and packed for each direction in use.
-        requireHeap(heapBytes((loraRank > 0 ? 4 : 3) * size("") + activations(maxTokens) * (loraRank > 0 ? layers + 1 : 1)));
+        requireHeap(heapBytes(
+                (loraRank > 0 ? 4 : 3) * size("") + activations(maxTokens) * (loraRank > 0 ? layers + 1 : 1)));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package computer.autonet.ml.model.bert;
 
-import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.model.NeuralNetwork;
+import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
 import java.util.LinkedHashMap;

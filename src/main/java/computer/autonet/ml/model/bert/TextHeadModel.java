@@ -1,8 +1,7 @@
 package computer.autonet.ml.model.bert;
 
-import computer.autonet.port.training.BlobRef;
-import computer.autonet.ml.model.FrozenBlobs;
 import computer.autonet.ml.model.DeclaredHead;
+import computer.autonet.ml.model.FrozenBlobs;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.KnownAnswer;
 import computer.autonet.ml.model.ModelSettings;
@@ -14,6 +13,7 @@ import computer.autonet.ml.tensor.Lookup;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.market.TokenRows;
+import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Quantization;

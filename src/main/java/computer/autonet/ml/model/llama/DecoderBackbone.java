@@ -64,7 +64,11 @@ public final class DecoderBackbone implements TextBackbone {
     public static float[] outputWeights(Path folder, int token) {
         var source = new DecoderCheckpoint(folder);
         DecoderShape shape = source.shape();
-        return source.read(shape.head(), new int[] {shape.vocabulary(), shape.width()}, token * shape.width(), shape.width())
+        return source.read(
+                        shape.head(),
+                        new int[] {shape.vocabulary(), shape.width()},
+                        token * shape.width(),
+                        shape.width())
                 .values();
     }
 

@@ -1,7 +1,5 @@
 package computer.autonet.ml.model.bert;
 
-import computer.autonet.port.training.Quantization;
-import computer.autonet.ml.inference.ModelLoader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +7,7 @@ import computer.autonet.ml.data.text.TextTokenizer;
 import computer.autonet.ml.device.Device;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.hub.PretrainedModel;
+import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.FrozenBlobs;
 import computer.autonet.ml.model.FrozenWeights;
@@ -25,6 +24,7 @@ import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.testkit.FloatAssertions;
 import computer.autonet.testkit.LoraReference;
 import computer.autonet.testkit.PythonPeer;
@@ -186,7 +186,8 @@ class BackbonesTest {
         var hub = new ModelHub(Map.of("HF_HOME", folder.toString(), "HF_HUB_OFFLINE", "1"), notes::add);
 
         assertThat(PretrainedModel.isEncoder(model.toString(), hub)).isTrue();
-        assertThat(ModelLoader.cpu(1).sentenceEncoder(model, Quantization.NONE).width()).isEqualTo(TinyCheckpoint.WIDTH);
+        assertThat(ModelLoader.cpu(1).sentenceEncoder(model, Quantization.NONE).width())
+                .isEqualTo(TinyCheckpoint.WIDTH);
 
         Files.delete(model.resolve("modules.json"));
         assertThat(PretrainedModel.isEncoder("some/qwen", hub)).isFalse();
