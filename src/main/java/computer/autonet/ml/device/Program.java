@@ -61,7 +61,7 @@ final class Program {
                         .collect(Collectors.joining());
     }
 
-    /** The same source, as src/main/ptx/build has compiled it. */
+    /** The same source, as src/main/ptx/build has compiled it (KERNEL-21). */
     String ptx() {
         return resource("ptx/" + name + ".ptx");
     }
