@@ -15,6 +15,11 @@ final class WeightUpload {
 
     private static final int PARALLEL_PIECES = Driver.STAGING_BYTES / PIECE_BYTES;
 
+    /** A group of an encoder's row has these words of levels, a scale and a sum. */
+    private static final int LEVEL_WORDS = 32;
+
+    private static final int GROUP_WORDS = LEVEL_WORDS + 2;
+
     private WeightUpload() {}
 
     static DeviceMemory.Weight of(FrozenMatrix matrix, DeviceQueue queue, DeviceMemory memory) {
@@ -43,7 +48,16 @@ final class WeightUpload {
         }
     }
 
-    /** Transposes the words of each block of rows, so that the same word of all its rows is a line. */
+    /** Where a word of a row is in its block's group, as formats.cl describes it. */
+    private static int place(int row, int word) {
+        if (word >= LEVEL_WORDS) {
+            return word * DeviceFormat.BLOCK_ROWS + row;
+        }
+        int line = word / 8 * 8 + row / 2 % 2 * 4 + word % 4;
+        return line * DeviceFormat.BLOCK_ROWS + row / 4 * 4 + word / 4 % 2 * 2 + row % 2;
+    }
+
+    /** An encoder's 8-bit weights, reordered from rows into blocks. */
     private static ByteBuffer inBlocks(FrozenMatrix matrix) {
         ByteBuffer packed = matrix.packed();
         IntBuffer source = packed.asIntBuffer();
@@ -52,9 +66,9 @@ final class WeightUpload {
         int[] lines = new int[Gemm.ceilDiv(matrix.rows(), height) * height * row.length];
         for (int i = 0; i < matrix.rows(); i++) {
             source.get(row);
-            int first = i / height * height * row.length + i % height;
+            int block = i / height * height * row.length;
             for (int j = 0; j < row.length; j++) {
-                lines[first + j * height] = row[j];
+                lines[block + j / GROUP_WORDS * GROUP_WORDS * height + place(i % height, j % GROUP_WORDS)] = row[j];
             }
         }
         ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES * lines.length).order(packed.order());

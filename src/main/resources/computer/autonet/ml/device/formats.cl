@@ -2,7 +2,7 @@
 //
 // Weights are ordered by block of 32 rows, and then by group of columns. A group consists of lines, each with LINE_COLUMNS columns of
 // all rows. INT4 and INT8 have the bytes of Int4Matrix and Int8Matrix. ENCODER has a word for each row in 32 lines of levels, a line of
-// scales and a line of sums.
+// scales and a line of sums. Its lines t and t + 4 of each eight have traded half their words, so that 16 bytes are an operand of `mma`.
 //
 // Rounded inputs are ordered by group, and then by octet of eight tokens. An octet has its levels, its scales, and for ENCODER its
 // lowest values. Its levels are in the order in which tensor cores take them: item 4 token + t has WORDS words, which are the columns
@@ -55,7 +55,8 @@ INLINE float weight_level(global const uchar *group, int row, int column) {
 #elif defined INT8
     return (char) group[64 + column / 2 * 64 + 2 * row + column % 2];
 #else
-    return (char) group[column / 4 * 128 + 4 * row + column % 4];
+    int line = column / 4;
+    return (char) group[(line / 8 * 8 + row / 2 % 2 * 4 + line % 4) * 128 + (row / 4 * 4 + line / 4 % 2 * 2 + row % 2) * 4 + column % 4];
 #endif
 }
 

@@ -65,7 +65,10 @@ INLINE uint2 levels(uint bytes) {
 INLINE Weights decode(Stored stored) {
     Weights w;
 #ifdef ENCODER
-    EACH(i, WORDS) w.words[i] = stored.lines[i];
+    EACH(i, WORDS / 2) {
+        w.words[2 * i] = (uint4) (stored.lines[2 * i].xy, stored.lines[2 * i + 1].xy);
+        w.words[2 * i + 1] = (uint4) (stored.lines[2 * i].zw, stored.lines[2 * i + 1].zw);
+    }
     EACH(j, 4) w.scales[j] = (float2) (PART(stored.scales, j), PART(stored.sums, j));
 #else
     float4 scales = widen_quad(BF16, stored.scales.xyxy);
