@@ -18,12 +18,12 @@ final class AttentionTasks {
         /** One token of up to four heads that share their keys. */
         TOKENS("attend_tokens", 1, 4);
 
-        private final Program program;
+        private final KernelProgram program;
         private final int tokens;
         private final int scoresPerKey;
 
         Kind(String program, int tokens, int scoresPerKey) {
-            this.program = Program.named(program);
+            this.program = KernelProgram.named(program);
             this.tokens = tokens;
             this.scoresPerKey = scoresPerKey;
         }

@@ -25,7 +25,7 @@ final class CudaContext implements Driver {
     private final int device;
     private final long context;
     private final long staging;
-    private final Map<Program, Long> modules = new HashMap<>();
+    private final Map<KernelProgram, Long> modules = new HashMap<>();
 
     /** The values of a launch's arguments, and then a pointer to each. */
     private final Memory arguments = new Memory(2L * Long.BYTES * MAX_ARGUMENTS);
@@ -135,7 +135,7 @@ final class CudaContext implements Driver {
     }
 
     @Override
-    public long kernel(Program program, String name) {
+    public long kernel(KernelProgram program, String name) {
         long[] kernel = new long[1];
         CudaApi.check(
                 CudaApi.cuModuleGetFunction(kernel, modules.computeIfAbsent(program, CudaContext::load), name),
@@ -143,7 +143,7 @@ final class CudaContext implements Driver {
         return kernel[0];
     }
 
-    private static long load(Program program) {
+    private static long load(KernelProgram program) {
         long[] module = new long[1];
         CudaApi.check(CudaApi.cuModuleLoadData(module, program.ptx()), "compile the kernels of " + program.name());
         return module[0];

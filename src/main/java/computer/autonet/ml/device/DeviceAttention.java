@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * computes its weights again in the backward step.
  */
 final class DeviceAttention {
-    private static final Program PROGRAM = Program.named("attention");
+    private static final KernelProgram PROGRAM = KernelProgram.named("attention");
 
     private final DeviceTape tape;
     private final DeviceTensor queries;

@@ -23,14 +23,14 @@ enum DeviceFormat {
 
     private final int groupColumns;
     private final int octetBytes;
-    private final Program portable;
-    private final Optional<Program> narrow;
+    private final KernelProgram portable;
+    private final Optional<KernelProgram> narrow;
     private final Tiles medium;
     private final Tiles large;
 
     /** A program for tensor cores, with the tokens and rows of weights that a work-group takes. */
-    private record Tiles(Program program, int tokens, int rows) {
-        static Tiles of(Program program) {
+    private record Tiles(KernelProgram program, int tokens, int rows) {
+        static Tiles of(KernelProgram program) {
             return new Tiles(
                     program,
                     OCTET * program.macro("OCTETS") * program.macro("ACROSS"),
@@ -45,10 +45,10 @@ enum DeviceFormat {
     DeviceFormat(String program, int groupColumns, int octetBytes) {
         this.groupColumns = groupColumns;
         this.octetBytes = octetBytes;
-        this.portable = Program.named(program);
-        this.narrow = Optional.ofNullable(Program.ALL.get(program + "_narrow"));
-        this.medium = Tiles.of(Program.named(program + "_medium"));
-        this.large = Tiles.of(Program.named(program + "_large"));
+        this.portable = KernelProgram.named(program);
+        this.narrow = Optional.ofNullable(KernelProgram.ALL.get(program + "_narrow"));
+        this.medium = Tiles.of(KernelProgram.named(program + "_medium"));
+        this.large = Tiles.of(KernelProgram.named(program + "_large"));
     }
 
     /** Empty if the matrix is not quantized. */

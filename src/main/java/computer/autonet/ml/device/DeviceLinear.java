@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The three matrix products of a linear layer whose weight is [outputs, inputs] and not quantized (KERNEL-01). */
 record DeviceLinear(DeviceTape tape, DeviceMemory.Weight weight, int outputs, int inputs) {
-    private static final Program SMALL = Program.named("product");
-    private static final Program NARROW = Program.named("narrow_product");
-    private static final Program MEDIUM = Program.named("medium_product");
-    private static final Program LARGE = Program.named("large_product");
+    private static final KernelProgram SMALL = KernelProgram.named("product");
+    private static final KernelProgram NARROW = KernelProgram.named("narrow_product");
+    private static final KernelProgram MEDIUM = KernelProgram.named("medium_product");
+    private static final KernelProgram LARGE = KernelProgram.named("large_product");
 
     /** The rows of a tile in narrow_product.cl. */
     private static final int NARROW_ROWS = 8;

@@ -20,9 +20,9 @@ final class DeviceQueue implements DeviceMemory.Allocator {
     /** {@code TILE} in tiles.cl. */
     static final int TILE = 32;
 
-    private static final Program ELEMENTS = Program.named("elements");
-    private static final Program ROWS = Program.named("rows");
-    private static final Program LONG_ROWS = Program.named("long_rows");
+    private static final KernelProgram ELEMENTS = KernelProgram.named("elements");
+    private static final KernelProgram ROWS = KernelProgram.named("rows");
+    private static final KernelProgram LONG_ROWS = KernelProgram.named("long_rows");
 
     /** As in {@code EACH_ELEMENT}. */
     private static final int ELEMENTS_PER_ITEM = 4;
@@ -32,7 +32,7 @@ final class DeviceQueue implements DeviceMemory.Allocator {
 
     private final Driver driver;
     private final ByteBuffer staging;
-    private final Map<Program, Map<String, Long>> kernels = new HashMap<>();
+    private final Map<KernelProgram, Map<String, Long>> kernels = new HashMap<>();
     private final long[] values = new long[Driver.MAX_ARGUMENTS];
     private final int[] sizes = new int[Driver.MAX_ARGUMENTS];
 
@@ -149,7 +149,7 @@ final class DeviceQueue implements DeviceMemory.Allocator {
      *
      * @param arguments integers, floats, booleans, buffers, null for no buffer, and lists of these
      */
-    void launch(Program program, String name, int across, int down, int deep, @Nullable Object... arguments) {
+    void launch(KernelProgram program, String name, int across, int down, int deep, @Nullable Object... arguments) {
         long kernel = kernels.computeIfAbsent(program, absent -> new HashMap<>())
                 .computeIfAbsent(name, absent -> driver.kernel(program, name));
         driver.launch(kernel, program.lanes(), across, down, deep, values, sizes, bind(0, Arrays.asList(arguments)));

@@ -40,7 +40,7 @@ interface Driver extends AutoCloseable {
     void read(long buffer, long offset, int bytes);
 
     /** Compiles the program if this is its first use. */
-    long kernel(Program program, String name);
+    long kernel(KernelProgram program, String name);
 
     /**
      * Starts a grid of work-groups.

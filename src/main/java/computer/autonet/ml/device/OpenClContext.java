@@ -45,7 +45,7 @@ final class OpenClContext implements Driver {
     private final long context;
     private final long queue;
     private final Memory staging = new Memory(STAGING_BYTES);
-    private final Map<Program, Long> programs = new HashMap<>();
+    private final Map<KernelProgram, Long> programs = new HashMap<>();
     private final List<Long> kernels = new ArrayList<>();
     private int launches;
 
@@ -154,7 +154,7 @@ final class OpenClContext implements Driver {
     }
 
     @Override
-    public long kernel(Program program, String name) {
+    public long kernel(KernelProgram program, String name) {
         int[] status = new int[1];
         long kernel = OpenClApi.clCreateKernel(programs.computeIfAbsent(program, this::compile), name, status);
         OpenClApi.check(status[0], "create kernel " + name);
@@ -162,7 +162,7 @@ final class OpenClContext implements Driver {
         return kernel;
     }
 
-    private long compile(Program source) {
+    private long compile(KernelProgram source) {
         byte[] text = settings.edit().apply(source.source()).getBytes(StandardCharsets.UTF_8);
         int[] status = new int[1];
         long program;

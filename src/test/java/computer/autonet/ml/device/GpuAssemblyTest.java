@@ -47,7 +47,7 @@ class GpuAssemblyTest {
 
         Subprocess.output(List.of("src/main/ptx/build", folder.toString()));
 
-        for (Program program : Program.ALL.values()) {
+        for (KernelProgram program : KernelProgram.ALL.values()) {
             assertThat(folder.resolve(program.name() + ".ptx")).hasContent(program.ptx());
         }
     }
@@ -56,7 +56,7 @@ class GpuAssemblyTest {
     @Test
     void nvidiasAssemblerAcceptsTheShippedPtx() throws Exception {
         require(PTXAS);
-        for (Program program : Program.ALL.values()) {
+        for (KernelProgram program : KernelProgram.ALL.values()) {
             Path ptx = Files.writeString(folder.resolve("program.ptx"), program.ptx());
             for (String card : List.of(distinct("sm_\\d+", program.ptx()).get(0), "sm_90")) {
                 Path cubin = folder.resolve(program.name() + card);
@@ -74,7 +74,7 @@ class GpuAssemblyTest {
         Path builtins = Path.of("/usr/lib/clc/amdgcn--amdhsa.bc");
         require(CLANG);
         require(builtins);
-        for (Program program : Program.ALL.values()) {
+        for (KernelProgram program : KernelProgram.ALL.values()) {
             if (!program.ptx().contains("mma.sync")) {
                 Path source = Files.writeString(folder.resolve("program.cl"), program.source());
                 String command = String.join(

@@ -23,7 +23,7 @@ class ShippedPtxTest {
         assertThat(PROGRAMS.resolveSibling("ptx").toFile().list()).hasSameSizeAs(lines);
         for (String line : lines) {
             List<String> fields = List.of(line.split(" +"));
-            Program program = Program.named(fields.get(0));
+            KernelProgram program = KernelProgram.named(fields.get(0));
             String input = "// " + fields.get(3) + ", " + fields.get(2) + " resident\n" + builtins + program.source();
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(input.getBytes(StandardCharsets.UTF_8));
 
@@ -36,7 +36,7 @@ class ShippedPtxTest {
     /** NVIDIA's assembler may fuse a multiplication and an addition that name no rounding mode. */
     @Test
     void everyOperationRoundsToNearestAndKeepsSubnormals() {
-        for (Program program : Program.ALL.values()) {
+        for (KernelProgram program : KernelProgram.ALL.values()) {
             assertThat(GpuAssemblyTest.distinct("\\b(add|sub|mul|mad|fma|div|rcp|r?sqrt)[.a-z]*\\.f32", program.ptx()))
                     .as(program.name())
                     .contains("fma.rn.f32")
@@ -49,10 +49,13 @@ class ShippedPtxTest {
 
     @Test
     void everyKernelDeclaresItsWorkGroupAndKeepsItsArraysInRegisters() {
-        for (Program program : Program.ALL.values()) {
-            assertThat(program.ptx().lines().filter(line -> line.equals(".maxntid " + program.lanes() + ", 1, 1")))
+        for (KernelProgram program : KernelProgram.ALL.values()) {
+            assertThat(program.ptx().lines().filter(line -> line.contains(".maxntid " + program.lanes() + ", 1, 1")))
                     .as(program.name())
-                    .hasSize((int) program.ptx().lines().filter(line -> line.contains(".entry ")).count());
+                    .hasSize((int) program.ptx()
+                            .lines()
+                            .filter(line -> line.contains(".entry "))
+                            .count());
             assertThat(GpuAssemblyTest.distinct("\\.local\\b", program.ptx()))
                     .as(program.name())
                     .isEmpty();

@@ -19,7 +19,8 @@ public final class TestDevices {
 
     /** A device whose kernels have one piece of their source replaced. */
     static Device changed(DeviceInfo info, String right, String wrong, boolean emulatesMma) {
-        assertThat(Program.ALL.values()).anyMatch(program -> program.source().contains(right));
+        assertThat(KernelProgram.ALL.values())
+                .anyMatch(program -> program.source().contains(right));
         return new Device(
                 info, new DeviceSettings(source -> source.replace(right, wrong), "", Long.MAX_VALUE, emulatesMma));
     }

@@ -11,26 +11,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Kernels that a driver compiles together, on their first use: a line of the resource programs.txt. */
-final class Program {
-    static final Map<String, Program> ALL = resource("programs.txt")
+final class KernelProgram {
+    static final Map<String, KernelProgram> ALL = resource("programs.txt")
             .lines()
             .filter(line -> !line.startsWith("#"))
-            .map(line -> new Program(List.of(line.split(" +"))))
-            .collect(Collectors.toUnmodifiableMap(Program::name, program -> program));
+            .map(line -> new KernelProgram(List.of(line.split(" +"))))
+            .collect(Collectors.toUnmodifiableMap(KernelProgram::name, program -> program));
 
     private final String name;
     private final int lanes;
     private final List<String> files;
     private final List<String> macros;
 
-    private Program(List<String> fields) {
+    private KernelProgram(List<String> fields) {
         name = fields.get(0);
         lanes = Integer.parseInt(fields.get(1));
         files = List.of(("functions," + fields.get(4)).split(","));
         macros = fields.subList(5, fields.size());
     }
 
-    static Program named(String name) {
+    static KernelProgram named(String name) {
         return Objects.requireNonNull(ALL.get(name), name);
     }
 
@@ -67,7 +67,7 @@ final class Program {
     }
 
     private static String resource(String path) {
-        try (InputStream in = Objects.requireNonNull(Program.class.getResourceAsStream(path), path)) {
+        try (InputStream in = Objects.requireNonNull(KernelProgram.class.getResourceAsStream(path), path)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
