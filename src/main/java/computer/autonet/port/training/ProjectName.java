@@ -42,6 +42,11 @@ public record ProjectName(Optional<String> title, String key, Optional<String> c
         return key.startsWith("trial ");
     }
 
+    /** Whether this and the other key name trials of one search. */
+    public boolean sharesSearch(String other) {
+        return isTrial() && parse(other).isTrial() && other.endsWith(key.substring(key.lastIndexOf(' ')));
+    }
+
     /** Whether {@code train} wrote it, with this command's fingerprint or with none. */
     public boolean mayBelongTo(String fingerprint) {
         return UNTITLED.matcher(key).matches()

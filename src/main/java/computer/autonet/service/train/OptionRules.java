@@ -122,6 +122,12 @@ public record OptionRules(TrainSettings settings) {
             checkConfidential();
         }
         if (settings.isRemote() && !settings.has(TrainOption.GATEWAY) && !estimate) {
+            if (settings.networkOption().orElseThrow().equals(TrainOption.RESUME)) {
+                throw new UserError(
+                        "FLAG_INVALID",
+                        "--resume needs a network, because " + settings.get(TrainOption.RESUME) + " is no folder",
+                        "add --gateway HOST:PORT or --profile NAME for a project, or give a local run's path, such as .autonet/train-1a2b3c4d");
+            }
             throw new UserError(
                     "FLAG_INVALID",
                     settings.networkOption().orElseThrow().flag() + " needs a network",

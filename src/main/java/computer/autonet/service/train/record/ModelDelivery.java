@@ -331,7 +331,7 @@ public record ModelDelivery(
         }
         if (inputs.source().isEmpty()) {
             listener.note(
-                    "this directory or --data-dir has no note of the project's files, so verify cannot train this model again;"
+                    "this directory or --data-dir has no note of the project's files, so this model is not refitted, and verify cannot train it again;"
                             + " run --resume where the project was created, or add it to the command of a local run");
             return Provenance.of(Provenance.Origin.DOWNLOAD);
         }

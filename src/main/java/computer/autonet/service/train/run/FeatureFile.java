@@ -35,6 +35,8 @@ import java.util.Optional;
  * row's hash and features.
  */
 final class FeatureFile implements FeatureSource, AutoCloseable {
+    static final String PREFIX = "features-";
+
     private final RandomAccessFile file;
     private final int width;
     private final Map<Hash, Long> offsets = new HashMap<>();
@@ -70,7 +72,7 @@ final class FeatureFile implements FeatureSource, AutoCloseable {
 
     /** The existing file for these rows with the largest checked share, in millionths, or a new one if that is below {@code share}. */
     static Path choose(Path folder, Hash rows, long share) throws IOException {
-        String prefix = "features-" + rows.brief() + "-";
+        String prefix = PREFIX + rows.brief() + "-";
         long best = share;
         if (Files.isDirectory(folder)) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, prefix + "[0-9]".repeat(7))) {

@@ -67,6 +67,9 @@ public final class LocalResume {
                         "DATA_DIR_IN_USE",
                         "the run in " + run.path() + " has other data or options",
                         "repeat its command unchanged, or give --resume without data"));
+        if (!run.path().endsWith(workflow.locations().runName(prepared.order().fingerprint()))) {
+            requireOwnFeatures(prepared.inputs().initial().manifest());
+        }
         prepared.inputs().data().forEach(workflow.listener()::relay);
         workflow.checkStoredValues(prepared.inputs().initial());
         return workflow.embedded(prepared, planner);
@@ -96,6 +99,7 @@ public final class LocalResume {
                         "DATA_MISSING",
                         "the run in " + run.path() + " cannot continue from its journal alone",
                         "add --resume " + Program.word(run.path().toString()) + " to the command that began it"));
+        requireOwnFeatures(ModelDefinition.of(terms.recipe()));
         workflow.listener().line("resuming   the run in %s from its journal", run.path());
         var progress = new TrainingProgress(workflow.listener(), System::currentTimeMillis);
         ModelDelivery.LocalInputs inputs;
@@ -111,8 +115,20 @@ public final class LocalResume {
 
     /** See {@link RunFolder#trim}. */
     private boolean lacksFrozenWeights(ProjectTerms terms) {
-        return run.isFinished()
-                && ModelDefinition.of(terms.recipe()) instanceof ModelManifest manifest
-                && !manifest.frozen().isEmpty();
+        return run.isFinished() && hasFrozenWeights(ModelDefinition.of(terms.recipe()));
+    }
+
+    /** FUNC-06, for a run without a mark. Only its command can show, by the folder's name, that it bought nothing. */
+    private void requireOwnFeatures(ModelDefinition model) {
+        if (run.mayHaveBoughtFeatures() && hasFrozenWeights(model)) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "the run in " + run.path() + " may train on bought features, which --resume does not read",
+                    "repeat the command that began it, with the same --out; add --resume only if it had no --buy-features");
+        }
+    }
+
+    private static boolean hasFrozenWeights(ModelDefinition model) {
+        return model instanceof ModelManifest manifest && !manifest.frozen().isEmpty();
     }
 }

@@ -210,14 +210,21 @@ public record ProjectLauncher(Session session, SigningKey owner, TrainingListene
         Path note = LaunchNote.of(locations, order).file();
         if (Files.exists(note)
                 && !RunFolder.hasExport(note.resolveSibling(""), project)
-                && !isTrial(project)
-                && holds(project, state -> state.terms().bounty().isEmpty() && !isAbandoned(state))) {
+                && holds(project, state -> state.terms().bounty().isEmpty() && !isAbandoned(state))
+                && trialsBeside(project).stream()
+                        .noneMatch(trial -> RunFolder.hasExport(note.resolveSibling(""), trial))) {
             throw new UserError(
                     "RUN_UNFINISHED",
                     "the model of " + project
                             + " was never fetched, and an earlier release may have ordered it for this command, so nothing was paid",
                     "fetch it with train --resume " + order.brief() + ", or delete " + note);
         }
+    }
+
+    /** All trials of this project's search, which delivers only its winner. Empty for a single training. */
+    private List<ProcessId> trialsBeside(ProcessId project) {
+        ProjectName name = ProjectName.parse(awaitCreation(project).terms().name());
+        return name.isTrial() ? new OwnerPayments(session, owner.identity()).projects(name::sharesSearch) : List.of();
     }
 
     private boolean isTrial(ProcessId project) {

@@ -123,6 +123,13 @@ record RunFolder(Path path, String job, int rulesVersion, Optional<String> comma
         return Files.exists(path.resolve(BOUGHT_FEATURES));
     }
 
+    /** A run that stored no command has no such mark either. Only the saved features beside it tell of a purchase. */
+    boolean mayHaveBoughtFeatures() {
+        return command.isEmpty()
+                && entries(path.toAbsolutePath().resolveSibling("")).stream()
+                        .anyMatch(file -> String.valueOf(file.getFileName()).startsWith(FeatureFile.PREFIX));
+    }
+
     /** Whether it has delivered its model. */
     boolean isFinished() {
         return entries(path).stream()

@@ -76,9 +76,14 @@ public record TrainWorkflow(TrainingListener listener, DataImporter importer, Tr
 
         /** Runs with different output folders get different journals, so they can run side by side. */
         public Path runFolder(Hash job) {
-            return dataDir.orElse(DEFAULT_FOLDER.resolve("train-"
+            return dataDir.orElse(DEFAULT_FOLDER.resolve(runName(job)));
+        }
+
+        /** The name of the job's folder without {@code --data-dir} and without bought features. */
+        String runName(Hash job) {
+            return "train-"
                     + Hash.digest(job + " " + PathNames.portable(out.normalize()))
-                            .brief()));
+                            .brief();
         }
 
         /** The folders that may hold runs. */

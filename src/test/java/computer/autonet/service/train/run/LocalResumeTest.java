@@ -184,11 +184,25 @@ class LocalResumeTest {
     }
 
     @Test
+    void func06OnlyARunWithoutACommandBesideSavedFeaturesMayHaveBoughtThem() throws IOException {
+        RunFolder marked = RunFolder.claim(folder.resolve("new"), JOB, Optional.of(COMMAND));
+        RunFolder unmarked = RunFolder.claim(folder.resolve("old"), JOB, Optional.empty());
+        assertThat(unmarked.mayHaveBoughtFeatures()).isFalse();
+
+        Files.createFile(FeatureFile.choose(folder, JOB, 0));
+
+        assertThat(unmarked.mayHaveBoughtFeatures()).isTrue();
+        assertThat(marked.mayHaveBoughtFeatures()).isFalse();
+    }
+
+    @Test
     void aFolderWithoutARunAndOptionsThatAreFixedOrRemoteAreRefused() {
         assertThatThrownBy(() -> Autonet.train(resuming("none"))).hasMessageContaining("holds no training run");
         assertThatThrownBy(() -> Autonet.train(resuming("none").rounds(3))).hasMessageContaining("options are fixed");
         assertThatThrownBy(() -> Autonet.train(resuming("none").budget("5")))
                 .hasMessageContaining("--budget does not apply");
+        assertThatThrownBy(() -> Autonet.train(resuming("none").resume("train-1a2b3c4d")))
+                .hasMessageContainingAll("train-1a2b3c4d is no folder", ".autonet/");
     }
 
     @Test

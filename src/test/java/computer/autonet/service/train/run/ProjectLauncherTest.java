@@ -53,4 +53,27 @@ class ProjectLauncherTest {
             }
         }
     }
+
+    @Test
+    void learn18ASearchIsFetchedOnceAnyOfItsTrialsIs(@TempDir Path folder) throws IOException {
+        Path notes = Files.createDirectory(folder.resolve("notes"));
+        var locations = new TrainWorkflow.Locations(folder, Optional.empty(), Optional.of(notes), Optional.empty());
+        Trainer trainer = DispatchingTrainer.withThreads(1);
+        try (var penguins = new PenguinOrders()) {
+            TrainingOrder order = penguins.order("--search=2", "--rounds=2", "--solvers=1");
+            try (var network = new EmbeddedNetwork(folder.resolve("net"), order, role -> trainer, WorkListener.NONE)) {
+                ProjectLauncher launcher = network.launcher(TrainingListener.NONE);
+                List<ProcessId> trials = launcher.launch(order, OFFER, Optional.empty(), true);
+                ProcessId loser = trials.get(0);
+                Files.createFile(LaunchNote.of(locations, loser).file());
+
+                assertThatThrownBy(() -> launcher.requireFetched(loser, loser, locations))
+                        .hasMessageContainingAll("RUN_UNFINISHED", "never fetched");
+
+                Files.createDirectories(
+                        notes.resolve("train-1/export-" + trials.get(1).hash().brief()));
+                launcher.requireFetched(loser, loser, locations);
+            }
+        }
+    }
 }
