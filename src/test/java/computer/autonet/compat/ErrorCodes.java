@@ -30,12 +30,12 @@ final class ErrorCodes {
             "(?:paramLabel =|defaultValue =|\\bcase|(?:equals\\w*|sWith|contains|List\\.of|Set\\.of|getenv|Property)\\()"
                     + "\\s*(?:\"[\\w.]+\",\\s*)*$");
 
-    /** Environment variables, and words of file formats, protocols and screens. */
+    /** Environment variables, and words of file formats, protocols, kernels and screens. */
     private static final Pattern NO_CODE = Pattern.compile(
             "(ATEN|AUTONET|CL|DJL|HF|HUGGING|HUGGINGFACE|MKL|OMP|ONEDNN|SAME|SSL|XDG)_.*|.*_PROXY|PYTHON[A-Z]+"
                     + "|ACCEPT|ACCEPTED|ATND|ATNP|AUTOSNAP|BRANCH_LEQ|CAUSAL_LM|CERTIFICATE|COMPATIBLE|DATA|ESLU|GELU|HOME|HOST|IDAT|IEND|IHDR"
                     + "|INPUT|LEAF|LORA|MODEL|MODEL_DIR|NEON|NOTSET|NULL|OTHER|OTHERWISE|PATCH|PATH|PATRICIA|PID_FILE|PKIX|PORT|POST|PROMPT"
-                    + "|REJECT|UNSURE|USERPROFILE|VALID|WRONG");
+                    + "|ACROSS|CUDA|DOWN|OCTETS|REJECT|UNSURE|USERPROFILE|VALID|WRONG");
 
     private static final int CONTEXT_CHARACTERS = 200;
 
