@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  *
  * @param first the model that was opened first, for the methods that need no weights
  */
-record FailoverGenerator(Failover<TextGenerator> models, TextGenerator first) implements TextGenerator {
+record FailoverGenerator(ModelFailover<TextGenerator> models, TextGenerator first) implements TextGenerator {
     /** The CPU generates the same tokens again, so the listener gets only those that it lacks. */
     @Override
     public GeneratedText generate(

@@ -53,15 +53,15 @@ public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> 
     }
 
     /** Opens a model that needs no closing, with the CPU behind it. */
-    public <M> Failover<M> failover(Function<ModelLoader, M> open) {
-        Failover<M> models = lazily(open, model -> {});
+    public <M> ModelFailover<M> failover(Function<ModelLoader, M> open) {
+        ModelFailover<M> models = lazily(open, model -> {});
         var unused = models.current();
         return models;
     }
 
-    private <M> Failover<M> lazily(Function<ModelLoader, M> open, Consumer<M> close) {
+    private <M> ModelFailover<M> lazily(Function<ModelLoader, M> open, Consumer<M> close) {
         var plain = new ModelLoader(backend, threads);
-        return Failover.of(
+        return ModelFailover.of(
                 device, () -> open.apply(plain), () -> open.apply(device.isPresent() ? cpu(threads) : plain), close);
     }
 
@@ -116,7 +116,7 @@ public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> 
     /** For a model that someone else may have chosen. */
     public TextGenerator generator(SavedModel model, BlobOrigin origin) {
         if (device.isPresent()) {
-            Failover<TextGenerator> models = lazily(loader -> loader.generator(model, origin), TextGenerator::close);
+            ModelFailover<TextGenerator> models = lazily(loader -> loader.generator(model, origin), TextGenerator::close);
             return new FailoverGenerator(models, models.current());
         }
         requireSupport(model.manifest());
@@ -167,7 +167,7 @@ public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> 
     /** A device gets the model only for its first answer, because a juror needs only the CPU's. */
     private MarketModel sold(SavedModel model, BlobOrigin origin) {
         if (device.isPresent()) {
-            Failover<MarketModel> models = lazily(loader -> loader.sold(model, origin), MarketModel::close);
+            ModelFailover<MarketModel> models = lazily(loader -> loader.sold(model, origin), MarketModel::close);
             var unused = models.cpu();
             return new SpotCheckedModel(models, device.get(), new SpotChecks(System::nanoTime, SpotChecks.PATIENCE));
         }

@@ -3,7 +3,7 @@ package computer.autonet.service.predict;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.folder.EarlierRefit;
 import computer.autonet.ml.folder.ModelFolder;
-import computer.autonet.ml.inference.Failover;
+import computer.autonet.ml.inference.ModelFailover;
 import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.prediction.DetailRequest;
@@ -113,7 +113,7 @@ public final class SharedModel implements AutoCloseable {
     }
 
     private Predictor open(Arithmetic arithmetic) {
-        Failover<TrainableModel> models =
+        ModelFailover<TrainableModel> models =
                 loader(arithmetic.engine).failover(loader -> loader.predictor(arithmetic.quantization.apply(saved)));
         float[] parameters = saved.parameters().toArray();
         return new Predictor(

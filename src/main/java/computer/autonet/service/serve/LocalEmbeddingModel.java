@@ -2,14 +2,14 @@ package computer.autonet.service.serve;
 
 import computer.autonet.ml.data.text.SentenceTokenizer;
 import computer.autonet.ml.inference.EmbeddingDefaults;
-import computer.autonet.ml.inference.Failover;
+import computer.autonet.ml.inference.ModelFailover;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import java.util.List;
 import java.util.Map;
 
 /** Embeds texts in this process. */
 final class LocalEmbeddingModel implements EmbeddingModel {
-    private final Failover<SentenceEncoder> encoder;
+    private final ModelFailover<SentenceEncoder> encoder;
     private final Object modelLock;
     private final SentenceTokenizer tokenizer;
     private final EmbeddingDefaults defaults;
@@ -18,7 +18,7 @@ final class LocalEmbeddingModel implements EmbeddingModel {
 
     /** {@code modelLock} guards the encoder's weights, which a classifier may share. */
     LocalEmbeddingModel(
-            Failover<SentenceEncoder> encoder,
+            ModelFailover<SentenceEncoder> encoder,
             Map<String, byte[]> preprocessing,
             Object modelLock,
             boolean normalizes,

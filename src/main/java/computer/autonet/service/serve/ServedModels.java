@@ -6,7 +6,7 @@ import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.inference.EmbeddingDefaults;
 import computer.autonet.ml.inference.EmbeddingNotes;
 import computer.autonet.ml.inference.EncoderUse;
-import computer.autonet.ml.inference.Failover;
+import computer.autonet.ml.inference.ModelFailover;
 import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.inference.PretrainedHeads;
 import computer.autonet.ml.language.LanguageModels;
@@ -100,7 +100,7 @@ public record ServedModels(
     }
 
     private ServedModel embeddings(String name, PretrainedModel pretrained) {
-        Failover<SentenceEncoder> encoder =
+        ModelFailover<SentenceEncoder> encoder =
                 loader.failover(each -> each.sentenceEncoder(pretrained.folder(), quantization));
         SentenceSettings declared = SentenceSettings.read(pretrained.folder());
         boolean normalizes = EmbeddingNotes.normalizes(declared, EncoderUse.OWN_JOB);
@@ -115,7 +115,7 @@ public record ServedModels(
 
     /** The encoder under the head embeds as well. A reranker's decoder does not. */
     private ServedModel withHead(String name, SavedModel saved, PretrainedModel pretrained) {
-        Failover<TextHeadModel> model = loader.failover(each -> each.textHead(saved));
+        ModelFailover<TextHeadModel> model = loader.failover(each -> each.textHead(saved));
         Optional<ServedTextHead> head = PretrainedHead.of(saved.manifest())
                 .filter(PretrainedHead.SEQUENCE::equals)
                 .map(kind -> new ServedTextHead(saved, model, texts));
@@ -166,7 +166,7 @@ public record ServedModels(
         if (LanguageModels.generatesText(saved.manifest())) {
             return ServedModel.of(name, new LocalCompletionModel(loader.generator(quantization.apply(saved))));
         }
-        Failover<TrainableModel> model = loader.failover(each -> each.predictor(quantization.apply(saved)));
+        ModelFailover<TrainableModel> model = loader.failover(each -> each.predictor(quantization.apply(saved)));
         float[] parameters = saved.parameters().toArray();
         PredictionModel predictions =
                 PredictionModel.of(new Predictor(saved.manifest(), saved.preprocessing(), training, inputs -> {
@@ -174,7 +174,7 @@ public record ServedModels(
                         return model.apply(open -> open.predict(parameters, inputs));
                     }
                 }));
-        Failover<Optional<SentenceEncoder>> encoders =
+        ModelFailover<Optional<SentenceEncoder>> encoders =
                 model.map(open -> SentenceEncoder.of(open, parameters, loader.threads()));
         Optional<EmbeddingModel> embeddings = encoders.current()
                 .filter(encoder -> saved.preprocessing().containsKey(ModelHub.TOKENIZER))

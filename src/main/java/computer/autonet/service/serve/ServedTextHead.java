@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.dataset.EncoderInputs;
 import computer.autonet.ml.data.dataset.TextInputs;
 import computer.autonet.ml.data.text.InputTokenizer;
-import computer.autonet.ml.inference.Failover;
+import computer.autonet.ml.inference.ModelFailover;
 import computer.autonet.ml.inference.PretrainedHeads;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.bert.TextHeadModel;
@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 final class ServedTextHead implements AutoCloseable {
     private static final int LISTED_INPUTS = 10;
 
-    private final Failover<TextHeadModel> model;
+    private final ModelFailover<TextHeadModel> model;
     private final ExampleSchema schema;
     private final List<String> labels;
     private final InputTokenizer tokenizer;
     private final ServedTexts accepted;
 
     /** {@code model} is also the lock on its weights. */
-    ServedTextHead(SavedModel saved, Failover<TextHeadModel> model, ServedTexts accepted) {
+    ServedTextHead(SavedModel saved, ModelFailover<TextHeadModel> model, ServedTexts accepted) {
         this.accepted = accepted;
         this.model = model;
         schema = saved.manifest().schema();

@@ -73,7 +73,7 @@ class DeviceFailoverTest {
             return output;
         };
         return new SpotCheckedModel(
-                Failover.of(Optional.of(device), onDevice, () -> cpu, MarketModel::close),
+                ModelFailover.of(Optional.of(device), onDevice, () -> cpu, MarketModel::close),
                 device,
                 new SpotChecks(nanos::get, Duration.ofDays(1)));
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A model on a device, and the same model on the CPU, which takes over when the device fails (DEVICE-03). Each is opened on first
  * use. Without a device there is only the second. It adds no lock around the models' work.
  */
-public final class Failover<M> {
+public final class ModelFailover<M> {
     private static final class Lazy<M> {
         private final Supplier<M> opener;
         private volatile @Nullable M model;
@@ -40,18 +40,18 @@ public final class Failover<M> {
     private final Lazy<M> onCpu;
     private final Runnable closer;
 
-    private Failover(Optional<GuardedDevice> device, Lazy<M> onDevice, Lazy<M> onCpu, Runnable closer) {
+    private ModelFailover(Optional<GuardedDevice> device, Lazy<M> onDevice, Lazy<M> onCpu, Runnable closer) {
         this.device = device;
         this.onDevice = onDevice;
         this.onCpu = onCpu;
         this.closer = closer;
     }
 
-    static <M> Failover<M> of(
+    static <M> ModelFailover<M> of(
             Optional<GuardedDevice> device, Supplier<M> onDevice, Supplier<M> onCpu, Consumer<M> close) {
         var first = new Lazy<>(onDevice);
         var second = new Lazy<>(onCpu);
-        return new Failover<>(device, first, second, () -> {
+        return new ModelFailover<>(device, first, second, () -> {
             second.ifOpened().ifPresent(close);
             first.ifOpened().ifPresent(close);
         });
@@ -80,8 +80,8 @@ public final class Failover<M> {
     }
 
     /** A view of both models. */
-    public <N> Failover<N> map(Function<M, N> view) {
-        return new Failover<>(
+    public <N> ModelFailover<N> map(Function<M, N> view) {
+        return new ModelFailover<>(
                 device,
                 new Lazy<>(() -> view.apply(onDevice.get())),
                 new Lazy<>(() -> view.apply(onCpu.get())),
