@@ -116,7 +116,8 @@ public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> 
     /** For a model that someone else may have chosen. */
     public TextGenerator generator(SavedModel model, BlobOrigin origin) {
         if (device.isPresent()) {
-            ModelFailover<TextGenerator> models = lazily(loader -> loader.generator(model, origin), TextGenerator::close);
+            ModelFailover<TextGenerator> models =
+                    lazily(loader -> loader.generator(model, origin), TextGenerator::close);
             return new FailoverGenerator(models, models.current());
         }
         requireSupport(model.manifest());

@@ -13,7 +13,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** A function that a device computes, while the CPU repeats some of its rows (DEVICE-07) and does all judging (DEVICE-08). */
-record SpotCheckedModel(ModelFailover<MarketModel> models, GuardedDevice device, SpotChecks checks) implements MarketModel {
+record SpotCheckedModel(ModelFailover<MarketModel> models, GuardedDevice device, SpotChecks checks)
+        implements MarketModel {
     @Override
     public void prepare() {
         var unused = models.current();

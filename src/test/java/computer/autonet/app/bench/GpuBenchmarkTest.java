@@ -15,8 +15,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("devices")
 class GpuBenchmarkTest {
     @ParameterizedTest
-    @CsvSource({"bert-int8, bertInt8, bertInt8CommandSeconds", "decoder, decoder, streamsTokensPerSecond", "lora, lora, loraStepSeconds"})
-    void aTinyPartFindsEqualBytesOnPocl(String part, String name, String figure, @TempDir Path folder) throws Exception {
+    @CsvSource({
+        "bert-int8, bertInt8, bertInt8CommandSeconds",
+        "decoder, decoder, streamsTokensPerSecond",
+        "lora, lora, loraStepSeconds"
+    })
+    void aTinyPartFindsEqualBytesOnPocl(String part, String name, String figure, @TempDir Path folder)
+            throws Exception {
         try (var child = Forked.of(
                 OpenClDriver.POCL.java(GpuBenchmark.class, folder.toString(), "1", "tiny", part),
                 folder.resolve("output"))) {

@@ -71,11 +71,14 @@ class GpuMarketTest {
                 Path encoder = ByteLevelBert.write(folder.resolve("bert"), 1);
                 Bytes texts = Pieces.request(
                         Stream.of("good", "very bad").map(PieceRows::text).toList());
-                Bytes prompts = Pieces.request(List.of(
-                        Bytes.of("{\"prompt\":\"Hi\",\"max_tokens\":6,\"temperature\":0}".getBytes(UTF_8))));
+                Bytes prompts = Pieces.request(
+                        List.of(Bytes.of("{\"prompt\":\"Hi\",\"max_tokens\":6,\"temperature\":0}".getBytes(UTF_8))));
                 buyAndJudge(folder, served(folder, node, encoder, Quantization.NONE), texts, 2);
                 buyAndJudge(
-                        folder, served(folder, node, TinyLlama.write(folder.resolve("llama")), Quantization.INT4), prompts, 1);
+                        folder,
+                        served(folder, node, TinyLlama.write(folder.resolve("llama")), Quantization.INT4),
+                        prompts,
+                        1);
 
                 MarketClient last = served(folder, node, encoder, Quantization.INT8);
                 System.err.println(FLIPPING);
@@ -117,8 +120,8 @@ class GpuMarketTest {
     private static void buyAndJudge(Path folder, MarketClient market, Bytes piece, int rows) throws IOException {
         Path files = Files.createTempDirectory(folder, "juror");
         try (var buyer = MarketBuyer.open(market, BUYER, Amount.ofTokens(1));
-                var juror = new PublishedModels(
-                        (definition, parameters, blobs) -> new JavaKernelModel(files, (ModelManifest) definition, blobs))) {
+                var juror = new PublishedModels((definition, parameters, blobs) ->
+                        new JavaKernelModel(files, (ModelManifest) definition, blobs))) {
             PaidAnswer answer = buyer.ask(piece.toArray(), 16);
 
             assertThat(Pieces.results(answer.output(), rows).orElseThrow()).noneMatch(Pieces.Row::failed);

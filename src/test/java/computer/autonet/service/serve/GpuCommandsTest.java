@@ -92,7 +92,8 @@ class GpuCommandsTest {
     }
 
     private static void encoders(Path folder) throws IOException {
-        Path texts = Files.writeString(folder.resolve("texts.csv"), "query,text\nbad,good film\ngood,ann in paris\nin,bad\n");
+        Path texts = Files.writeString(
+                folder.resolve("texts.csv"), "query,text\nbad,good film\ngood,ann in paris\nin,bad\n");
         Path bert = ByteLevelBert.write(folder.resolve("bert"), 1);
         Path qwen = TinyCheckpoint.QWEN3_EMBEDDING.write(folder.resolve("qwen"));
         Path data = Files.writeString(folder.resolve("data.csv"), "text,y\n" + "good,up\nbad,down\n".repeat(10));
