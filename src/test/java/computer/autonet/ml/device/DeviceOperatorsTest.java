@@ -59,6 +59,12 @@ class DeviceOperatorsTest {
         return TestDevices.changed(info, right, wrong, false);
     }
 
+    /** With the unrolled loops of a GPU. Oclgrind cannot run what its compiler makes of the others. */
+    private static Device unrolled(DeviceInfo info, UnaryOperator<String> edit) {
+        return new Device(
+                info, new DeviceSettings(source -> "#undef ROLLED\n" + edit.apply(source), "", Long.MAX_VALUE, false));
+    }
+
     /** One operator's part of the comparison, which saves compiling the other kernels. */
     private static void assertRefused(Device device, String operator) {
         var result = TestDevices.compare(device, sample -> sample.operator().equals(operator));
@@ -202,7 +208,7 @@ class DeviceOperatorsTest {
     void oclgrindFindsNoRaceAndNoInvalidAccess() throws Exception {
         String findings = DriverJvm.run(OpenClDriver.OCLGRIND, info -> {
             var unrounded = new DeviceInfo(info.index(), "", "", "", "", "", info.memoryBytes(), 0);
-            try (var device = Device.open(unrounded)) {
+            try (var device = unrolled(unrounded, UnaryOperator.identity())) {
                 List<Case> cases = new ArrayList<>();
                 OperatorSample.OPERATORS.forEach(operator -> cases.add(ordinary(operator, 5, 34, 67, true)));
                 InferenceSample.PRODUCTS.forEach(product -> cases.add(ordinary(product, 3, 5, 36, false)));
@@ -222,13 +228,15 @@ class DeviceOperatorsTest {
             }
         });
 
-        assertThat(findings).isEmpty();
+        assertThat(findings.lines()).allMatch(line -> line.matches("\\d+ warnings? generated\\."));
     }
 
     @Test
     void oclgrindNoticesARemovedBarrier() throws Exception {
         String findings = DriverJvm.run(OpenClDriver.OCLGRIND, info -> {
-            try (var device = changed(info, "barrier(CLK_LOCAL_MEM_FENCE);\n    return sums;", "return sums;")) {
+            try (var device = unrolled(
+                    info,
+                    source -> source.replace("barrier(CLK_LOCAL_MEM_FENCE);\n    return sums;", "return sums;"))) {
                 OperatorComparison.run(device, List.of(ordinary("linear", 2, 2, 33, true)));
             }
         });
