@@ -195,11 +195,10 @@ public record PretrainedModel(Path folder) {
         return withTextConfig(tokenizerSettings().files(tokenizer()));
     }
 
-    /** The same for a training, whose record may ask for the tokenizer of an earlier release. */
+    /** The same for a training, whose record may ask for the tokenizer of an earlier release. Its folder has no tokenizer config. */
     public Map<String, byte[]> textFiles(ReaderRevision revision) {
-        return revision.has(ReaderFeature.TOKENIZER_SETTINGS)
-                ? textFiles()
-                : withTextConfig(Map.of(ModelHub.TOKENIZER, tokenizer()));
+        byte[] tokenizer = revision.has(ReaderFeature.TOKENIZER_SETTINGS) ? tokenizerSettings().follow(tokenizer()) : tokenizer();
+        return withTextConfig(Map.of(ModelHub.TOKENIZER, tokenizer));
     }
 
     private Map<String, byte[]> withTextConfig(Map<String, byte[]> tokenizer) {

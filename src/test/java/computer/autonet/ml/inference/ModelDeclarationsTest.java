@@ -1,5 +1,6 @@
 package computer.autonet.ml.inference;
 
+import computer.autonet.ml.data.text.TextTokenizer;
 import static computer.autonet.support.JsonMappers.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -117,6 +118,12 @@ class ModelDeclarationsTest {
         }
         assertThat(HeadlessEncoder.select(function(EncoderUse.OWN_JOB).function(), EMBED))
                 .isEqualTo(function(EMBED).function());
+
+        Map<String, byte[]> trained = new PretrainedModel(folder).textFiles(ReaderRevision.SIXTH);
+        assertThat(trained).containsOnlyKeys(ModelHub.TOKENIZER);
+        try (var tokenizer = new TextTokenizer(trained.get(ModelHub.TOKENIZER), 16)) {
+            assertThat(tokenizer.encode("good " + end)).isEqualTo(tokenizer.encode(end));
+        }
 
         TinyHeads.tagger(folder);
         assertThat(read(EncoderUse.OWN_JOB, "good " + end)).startsWith("[CLS] good");

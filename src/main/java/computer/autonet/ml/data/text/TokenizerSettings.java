@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.text;
 
+import java.util.TreeMap;
 import static computer.autonet.support.JsonMappers.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -18,12 +19,12 @@ import java.util.regex.Pattern;
 public final class TokenizerSettings {
     /** The classes that normalize texts by their settings. */
     private static final Pattern BERT =
-            Pattern.compile("((Distil|Mobile|Squeeze|Conv)?Bert|MPNet|Electra)Tokenizer(Fast)?");
+            Pattern.compile("((Distil|Mobile|Squeeze|Conv)?Bert|MPNet|Electra|DPR[A-Za-z]+)Tokenizer(Fast)?");
 
     /** The other classes that add nothing to their tokenizer.json. */
     private static final Pattern PLAIN = Pattern.compile(
-            "(PreTrained|(XLM)?Roberta|Camembert|Albert|Deberta(V2)?|Bart|T5|GPT2|GPTNeoX|Llama|Gemma|Qwen2)Tokenizer(Fast)?"
-                    + "|TokenizersBackend");
+            "(PreTrained|(XLM)?Roberta|Camembert|Albert|Deberta(V2)?|Bart|T5|GPT2|Llama|Gemma|Qwen2)Tokenizer(Fast)?"
+                    + "|(Herbert|Barthez|BigBird|Longformer|RemBert|XLNet|GPTNeoX|Bloom)Tokenizer(Fast)?|TokenizersBackend");
 
     private static final Set<String> SECTIONS = Set.of("truncation", "normalizer", "pre_tokenizer");
     private static final String SIDE = "truncation_side";
@@ -60,24 +61,26 @@ public final class TokenizerSettings {
         return new TokenizerSettings(without.put("tokenizer_class", type).put(SIDE, "right"), JSON.missingNode());
     }
 
-    /** The preprocessing files for this tokenizer.json. One that agrees with the settings keeps its bytes, and so its function's id. */
-    public Map<String, byte[]> files(byte[] tokenizer) {
+    /** This tokenizer.json with the settings. One that agrees with them keeps its bytes, and so its function's id. */
+    public byte[] follow(byte[] tokenizer) {
         try {
             ObjectNode declared = sections(tokenizer);
             ObjectNode wanted = apply(declared.deepCopy());
-            byte[] followed = wanted.equals(declared)
+            return wanted.equals(declared)
                     ? tokenizer
                     : JSON.writeValueAsBytes(((ObjectNode) JSON.readTree(tokenizer)).setAll(wanted));
-            return config.path(SIDE).asText().equals("left")
-                    ? Map.of(
-                            "tokenizer.json",
-                            followed,
-                            ChatTokenizer.CONFIG,
-                            JSON.createObjectNode().put(SIDE, "left").toString().getBytes(UTF_8))
-                    : Map.of("tokenizer.json", followed);
         } catch (IOException e) {
             throw TextTokenizer.unusable(e);
         }
+    }
+
+    /** A function's preprocessing files for this tokenizer.json. */
+    public Map<String, byte[]> files(byte[] tokenizer) {
+        Map<String, byte[]> files = new TreeMap<>(Map.of("tokenizer.json", follow(tokenizer)));
+        if (config.path(SIDE).asText().equals("left")) {
+            files.put(ChatTokenizer.CONFIG, JSON.createObjectNode().put(SIDE, "left").toString().getBytes(UTF_8));
+        }
+        return files;
     }
 
     /** Whether a model with these preprocessing files reads the end of a long text. */
