@@ -197,7 +197,9 @@ public record PretrainedModel(Path folder) {
 
     /** The same for a training, whose record may ask for the tokenizer of an earlier release. Its folder has no tokenizer config. */
     public Map<String, byte[]> textFiles(ReaderRevision revision) {
-        byte[] tokenizer = revision.has(ReaderFeature.TOKENIZER_SETTINGS) ? tokenizerSettings().follow(tokenizer()) : tokenizer();
+        byte[] tokenizer = revision.has(ReaderFeature.TOKENIZER_SETTINGS)
+                ? tokenizerSettings().follow(tokenizer())
+                : tokenizer();
         return withTextConfig(Map.of(ModelHub.TOKENIZER, tokenizer));
     }
 

@@ -7,6 +7,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.image.PixelGrid;
+import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.data.text.HeadPrompt;
 import computer.autonet.ml.data.text.TokenizerSettings;
@@ -24,7 +25,6 @@ import computer.autonet.ml.model.bert.SentenceSettings;
 import computer.autonet.ml.model.bert.TextHeadCheckpoint;
 import computer.autonet.ml.model.vision.BackboneConfig;
 import computer.autonet.ml.model.vision.ImageHeadCheckpoint;
-import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.market.TokenRows;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
@@ -122,7 +122,7 @@ public final class PretrainedHeads {
         if (!steps.isEmpty() && !steps.equals(computed)) {
             throw KnownKeys.refusal(
                     SentenceModules.MODULES,
-                    "the steps " + steps.stream().map(Safetensors::quote).collect(Collectors.joining(", ")));
+                    "the steps " + steps.stream().map(Cells::quote).collect(Collectors.joining(", ")));
         }
         if (pretrained
                 .sentenceConfig(SentenceModules.TEXT_CONFIG)

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** FUNC-07 for a reranker with the files of Qwen3-Reranker, and random weights. */
 class DecoderRerankerTest {
     /** The last is too long, and keeps the end of the template. */
-    private static final List<String> DOCUMENTS = List.of("a red lamp", " winter gloves, für Kinder ", "long ".repeat(40));
+    private static final List<String> DOCUMENTS =
+            List.of("a red lamp", " winter gloves, für Kinder ", "long ".repeat(40));
 
     @TempDir
     Path folder;
@@ -40,7 +41,8 @@ class DecoderRerankerTest {
         TinyCheckpoint.QWEN3_EMBEDDING.write(folder, "model.");
         Files.move(folder.resolve("model.safetensors"), folder.resolve("body.safetensors"));
         int[] shape = {TinyCheckpoint.VOCABULARY, TinyCheckpoint.WIDTH};
-        float[] head = FloatMatrix.uniform(shape[0], shape[1], 0.4, new SplittableRandom(2)).values();
+        float[] head = FloatMatrix.uniform(shape[0], shape[1], 0.4, new SplittableRandom(2))
+                .values();
         Files.write(
                 folder.resolve("head.safetensors"),
                 Safetensors.write(List.of(new NamedTensor("lm_head.weight", shape, head)), Map.of("format", "pt")));
@@ -81,15 +83,24 @@ class DecoderRerankerTest {
     }
 
     private static InputTokenizer tokenizer(SavedModel model) {
-        return new InputTokenizer(model.preprocessing(), model.manifest().schema().input().textPart().orElseThrow().maxLength());
+        return new InputTokenizer(
+                model.preprocessing(),
+                model.manifest().schema().input().textPart().orElseThrow().maxLength());
     }
 
     private float[] scores() {
         SavedModel model = model();
         try (InputTokenizer tokenizer = tokenizer(model);
                 MarketModel sold = ModelLoader.cpu(1).sold(model)) {
-            var rows = DOCUMENTS.stream().map(text -> tokenizer.encode(Optional.of("lamp"), text).input().toBytes()).toList();
-            var answers = Pieces.results(sold.answer(Pieces.request(rows), rows.size(), () -> false).bytes(), rows.size()).orElseThrow();
+            var rows = DOCUMENTS.stream()
+                    .map(text ->
+                            tokenizer.encode(Optional.of("lamp"), text).input().toBytes())
+                    .toList();
+            var answers = Pieces.results(
+                            sold.answer(Pieces.request(rows), rows.size(), () -> false)
+                                    .bytes(),
+                            rows.size())
+                    .orElseThrow();
             float[] scores = new float[rows.size()];
             for (int i = 0; i < scores.length; i++) {
                 scores[i] = PieceRows.floats(answers.get(i).bytes()).orElseThrow()[0];
@@ -114,9 +125,15 @@ class DecoderRerankerTest {
     @Test
     void aLongPairIsMarkedAndADocumentCannotEndItsTurn() {
         try (InputTokenizer tokenizer = tokenizer(model())) {
-            assertThat(DOCUMENTS.stream().map(text -> tokenizer.encode(Optional.of("lamp"), text).cut()))
+            assertThat(DOCUMENTS.stream()
+                            .map(text ->
+                                    tokenizer.encode(Optional.of("lamp"), text).cut()))
                     .containsExactly(false, false, true);
-            assertThat(tokenizer.encode(Optional.of("lamp"), "<end_of_turn>").input().ids()).containsOnlyOnce(259);
+            assertThat(tokenizer
+                            .encode(Optional.of("lamp"), "<end_of_turn>")
+                            .input()
+                            .ids())
+                    .containsOnlyOnce(259);
             assertThatThrownBy(() -> tokenizer.encode(Optional.empty(), "lamp")).hasMessageContaining("only pairs");
         }
     }

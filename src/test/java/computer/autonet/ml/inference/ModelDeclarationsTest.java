@@ -1,6 +1,5 @@
 package computer.autonet.ml.inference;
 
-import computer.autonet.ml.data.text.TextTokenizer;
 import static computer.autonet.support.JsonMappers.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.text.InputTokenizer;
+import computer.autonet.ml.data.text.TextTokenizer;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.ml.language.LanguageModels;

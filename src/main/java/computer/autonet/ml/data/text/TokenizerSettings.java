@@ -1,6 +1,5 @@
 package computer.autonet.ml.data.text;
 
-import java.util.TreeMap;
 import static computer.autonet.support.JsonMappers.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -13,6 +12,7 @@ import computer.autonet.ml.weights.Safetensors;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** The settings in an encoder's {@code tokenizer_config.json} that transformers prefers to those in {@code tokenizer.json} (DATA-47). */
@@ -78,7 +78,9 @@ public final class TokenizerSettings {
     public Map<String, byte[]> files(byte[] tokenizer) {
         Map<String, byte[]> files = new TreeMap<>(Map.of("tokenizer.json", follow(tokenizer)));
         if (config.path(SIDE).asText().equals("left")) {
-            files.put(ChatTokenizer.CONFIG, JSON.createObjectNode().put(SIDE, "left").toString().getBytes(UTF_8));
+            files.put(
+                    ChatTokenizer.CONFIG,
+                    JSON.createObjectNode().put(SIDE, "left").toString().getBytes(UTF_8));
         }
         return files;
     }

@@ -50,6 +50,11 @@ public final class Backbones {
         return new PretrainedEncoder(folder).checkpoint();
     }
 
+    /** The weights that turn a decoder's state into the logit of one token. */
+    static float[] outputWeights(Path folder, int token) {
+        return DecoderBackbone.outputWeights(folder, token);
+    }
+
     static TextBackbone read(ModelSettings settings, long storedBytes) {
         return settings.has("key_value_heads")
                 ? DecoderBackbone.read(settings, storedBytes)

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.model.DeclaredHead;
 import computer.autonet.ml.model.FrozenBlobs;
 import computer.autonet.ml.model.TextBackbone;
-import computer.autonet.ml.model.llama.DecoderBackbone;
 import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.training.ExampleSchema;
@@ -41,11 +40,11 @@ public final class LogitScore {
      * @param tokenizerLimit the longest input that the model's tokenizer allows
      */
     public static ModelFamily.Design design(Path folder, JsonNode step, int tokenizerLimit) {
-        TextBackbone.Checkpoint source = DecoderBackbone.open(folder);
+        TextBackbone.Checkpoint source = Backbones.open(folder);
         TextBackbone backbone = source.backbone();
-        float[] weights = DecoderBackbone.outputWeights(folder, token(step, "true_token_id", backbone));
+        float[] weights = Backbones.outputWeights(folder, token(step, "true_token_id", backbone));
         if (step.hasNonNull("false_token_id")) {
-            float[] against = DecoderBackbone.outputWeights(folder, token(step, "false_token_id", backbone));
+            float[] against = Backbones.outputWeights(folder, token(step, "false_token_id", backbone));
             for (int i = 0; i < weights.length; i++) {
                 weights[i] -= against[i];
             }
