@@ -41,7 +41,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Reads pretrained models with the task heads that their files declare (FUNC-07). A head that cannot be computed is refused. */
 public final class PretrainedHeads {
@@ -120,9 +119,7 @@ public final class PretrainedHeads {
     private static void requireSteps(PretrainedModel pretrained, List<String> computed) {
         List<String> steps = SentenceModules.steps(pretrained.folder());
         if (!steps.isEmpty() && !steps.equals(computed)) {
-            throw KnownKeys.refusal(
-                    SentenceModules.MODULES,
-                    "the steps " + steps.stream().map(Cells::quote).collect(Collectors.joining(", ")));
+            throw KnownKeys.refusal(SentenceModules.MODULES, "the steps " + Cells.list(steps));
         }
         if (pretrained
                 .sentenceConfig(SentenceModules.TEXT_CONFIG)

@@ -121,7 +121,7 @@ class ModelDeclarationsTest {
 
         Map<String, byte[]> trained = new PretrainedModel(folder).textFiles(ReaderRevision.SIXTH);
         assertThat(trained).containsOnlyKeys(ModelHub.TOKENIZER);
-        try (var tokenizer = new TextTokenizer(trained.get(ModelHub.TOKENIZER), 16)) {
+        try (var tokenizer = new TextTokenizer(trained.values().iterator().next(), 16)) {
             assertThat(tokenizer.encode("good " + end)).isEqualTo(tokenizer.encode(end));
         }
 
