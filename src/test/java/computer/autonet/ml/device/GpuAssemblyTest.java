@@ -21,9 +21,9 @@ class GpuAssemblyTest {
     private static final Path CLANG = Path.of("/usr/bin/clang-15");
     private static final Path PTXAS = Path.of(System.getProperty("user.home"), ".cache/autonet/opencl/ptxas");
 
-    /** Programs share parameters and functions, and libclc names another data layout than clang. */
+    /** Programs share parameters and functions, libclc names another data layout than clang, and partial unrolling is a hint. */
     private static final String WARNINGS = "-Wall -Wextra -Wdouble-promotion -Werror -Wno-unused-parameter"
-            + " -Wno-unused-function -Wno-linker-warnings";
+            + " -Wno-unused-function -Wno-linker-warnings -Wno-pass-failed";
 
     @TempDir
     Path folder;
