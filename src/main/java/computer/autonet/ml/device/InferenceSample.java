@@ -158,7 +158,12 @@ final class InferenceSample {
         for (int i = 0; i < greedy.length; i++) {
             greedy[i] = i != 1;
         }
-        return ops.transformer().nextTokens(ops.constant(matrix(size.rows(), size.inputs())), greedy).stream()
+        FloatMatrix logits = matrix(size.rows(), size.inputs());
+        // The first row has ties, which for small operands are between zeros of both signs.
+        for (int j = 0; j < size.inputs(); j++) {
+            logits.values()[j] = (float) Math.rint(4 * logits.values()[j]);
+        }
+        return ops.transformer().nextTokens(ops.constant(logits), greedy).stream()
                 .map(next -> next instanceof NextToken.Best best
                         ? new float[] {best.id(), best.probability()}
                         : ((NextToken.Logits) next).values())

@@ -149,7 +149,7 @@ class DeviceModelsTest {
 
             assertThatThrownBy(() -> device.requireRoom(large.design().manifest()))
                     .hasMessageMatching("the model needs \\d+ MiB of device memory, and .+ offers 1");
-            assertThatThrownBy(() -> device.run(ops -> relu(ops, 100_000)))
+            assertThatThrownBy(() -> device.run(ops -> relu(ops, 200_000)))
                     .isInstanceOfSatisfying(
                             DeviceException.class,
                             e -> assertThat(e.kind()).isEqualTo(DeviceException.Kind.OUT_OF_MEMORY));

@@ -70,7 +70,7 @@ class GpuAssemblyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gfx90a", "gfx1030"})
-    void amdCodeKeepsSubnormalsAndFusesNoMultiplyAdd(String processor) throws Exception {
+    void amdCodeKeepsSubnormalsAndSpillsNothing(String processor) throws Exception {
         Path builtins = Path.of("/usr/lib/clc/amdgcn--amdhsa.bc");
         require(CLANG);
         require(builtins);
@@ -90,6 +90,9 @@ class GpuAssemblyTest {
                 assertThat(distinct("denorm_mode_32 \\d", assembly))
                         .as(program.name())
                         .containsExactly("denorm_mode_32 3");
+                assertThat(distinct("(?<=spill_count: )\\d+", assembly))
+                        .as(program.name())
+                        .containsExactly("0");
                 assertThat(distinct("v_ma[cd][a-z]*_f32", assembly))
                         .as(program.name())
                         .isEmpty();
