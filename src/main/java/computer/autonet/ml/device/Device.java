@@ -4,9 +4,9 @@ import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.BackendSwitchable;
 import computer.autonet.ml.tensor.Batching;
 import computer.autonet.ml.tensor.DecoderOps;
+import computer.autonet.ml.tensor.ModelKind;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.PageStore;
-import computer.autonet.ml.tensor.Workload;
 import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
@@ -115,8 +115,8 @@ public final class Device implements Backend, AutoCloseable {
     }
 
     @Override
-    public boolean supports(Workload workload) {
-        return workload != Workload.OTHER;
+    public boolean supports(ModelKind workload) {
+        return workload != ModelKind.OTHER;
     }
 
     @Override

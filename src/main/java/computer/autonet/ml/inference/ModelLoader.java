@@ -8,7 +8,7 @@ import computer.autonet.ml.model.bert.TextHeadModel;
 import computer.autonet.ml.model.llama.LlamaDecoder;
 import computer.autonet.ml.model.vision.ImageHeadModel;
 import computer.autonet.ml.tensor.Backend;
-import computer.autonet.ml.tensor.Workload;
+import computer.autonet.ml.tensor.ModelKind;
 import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.ml.training.GuardedDevice;
@@ -71,7 +71,7 @@ public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> 
 
     /** Whether the back end runs this kind of model, however large it is. */
     public boolean supports(ModelManifest manifest) {
-        return backend.supports(isText(manifest) ? textWorkload(Quantization.of(manifest)) : Workload.OTHER);
+        return backend.supports(isText(manifest) ? textWorkload(Quantization.of(manifest)) : ModelKind.OTHER);
     }
 
     /** Throws unless the back end {@link #supports} the model and has room for it. It needs none of the model's files. */
@@ -93,8 +93,8 @@ public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> 
         return LanguageModels.generatesText(manifest) || manifest.family().equals("bert");
     }
 
-    private static Workload textWorkload(Quantization quantization) {
-        return quantization == Quantization.NONE ? Workload.TEXT : Workload.QUANTIZED_TEXT;
+    private static ModelKind textWorkload(Quantization quantization) {
+        return quantization == Quantization.NONE ? ModelKind.TEXT : ModelKind.QUANTIZED_TEXT;
     }
 
     private static String describe(String model, Quantization quantization) {

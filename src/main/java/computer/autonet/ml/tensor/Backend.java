@@ -20,7 +20,7 @@ public interface Backend {
         return "this engine";
     }
 
-    default boolean supports(Workload workload) {
+    default boolean supports(ModelKind workload) {
         return true;
     }
 

@@ -9,9 +9,9 @@ import computer.autonet.ml.model.bert.ByteLevelBert;
 import computer.autonet.ml.model.bert.TinyHeads;
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.ModelKind;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.StrictBackend;
-import computer.autonet.ml.tensor.Workload;
 import computer.autonet.port.language.GeneratedText;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.TextGenerator;
@@ -173,8 +173,8 @@ class BackendInferenceTest {
                     }
 
                     @Override
-                    public boolean supports(Workload workload) {
-                        return workload == Workload.TEXT;
+                    public boolean supports(ModelKind workload) {
+                        return workload == ModelKind.TEXT;
                     }
 
                     @Override

@@ -5,9 +5,9 @@ import ai.djl.ndarray.NDManager;
 import ai.djl.ndarray.types.Shape;
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.ModelKind;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.PageStore;
-import computer.autonet.ml.tensor.Workload;
 import computer.autonet.ml.tensor.cpu.HeapPages;
 import computer.autonet.port.training.DeviceFootprint;
 import java.lang.ref.Cleaner;
@@ -51,8 +51,8 @@ public final class DjlBackend implements Backend {
     }
 
     @Override
-    public boolean supports(Workload workload) {
-        return workload != Workload.QUANTIZED_TEXT;
+    public boolean supports(ModelKind workload) {
+        return workload != ModelKind.QUANTIZED_TEXT;
     }
 
     @Override

@@ -1,7 +1,7 @@
 package computer.autonet.ml.tensor;
 
 /** The kinds of model that a {@link Backend} may support in inference. */
-public enum Workload {
+public enum ModelKind {
     /** Text encoders with their heads, and decoders, with exact weights. */
     TEXT,
     /** The same with int8 or int4 weights. */
