@@ -3,10 +3,10 @@ package computer.autonet.ml.device;
 import computer.autonet.ml.tensor.Activation;
 import computer.autonet.ml.tensor.CacheStep;
 import computer.autonet.ml.tensor.Linear;
-import computer.autonet.ml.tensor.Lookup;
 import computer.autonet.ml.tensor.NextToken;
 import computer.autonet.ml.tensor.Norm;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.TableLookup;
 import computer.autonet.ml.tensor.TransformerOps;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,12 +45,12 @@ final class DeviceTransformerOps implements TransformerOps<DeviceTensor> {
     }
 
     @Override
-    public DeviceTensor embed(List<Lookup> terms, float scale) {
+    public DeviceTensor embed(List<TableLookup> terms, float scale) {
         int rows = terms.get(0).rows().length;
         int columns = terms.get(0).table().columns();
         DeviceTensor y = tape.result(rows, columns, tape.activation(Math.multiplyExact(rows, columns)));
         for (int i = 0; i < terms.size(); i++) {
-            Lookup term = terms.get(i);
+            TableLookup term = terms.get(i);
             y.requireShape(term.rows().length, term.table().columns());
             DeviceMemory.Weight table = tape.weight(term.table());
             List<Object> arguments =

@@ -9,11 +9,11 @@ import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.KeyValueCache;
 import computer.autonet.ml.tensor.Linear;
-import computer.autonet.ml.tensor.Lookup;
 import computer.autonet.ml.tensor.NextToken;
 import computer.autonet.ml.tensor.Norm;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.PageStore;
+import computer.autonet.ml.tensor.TableLookup;
 import computer.autonet.ml.tensor.TransformerOps;
 import computer.autonet.ml.tensor.quantized.WeightFormat;
 import computer.autonet.port.training.DeviceFootprint;
@@ -120,8 +120,8 @@ final class InferenceSample {
         return y.stream().map(ops::values).toList();
     }
 
-    private Lookup lookup(FrozenMatrix table) {
-        return new Lookup(table, random.ints(3, 0, table.rows()).toArray());
+    private TableLookup lookup(FrozenMatrix table) {
+        return new TableLookup(table, random.ints(3, 0, table.rows()).toArray());
     }
 
     /**

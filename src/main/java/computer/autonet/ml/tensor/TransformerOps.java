@@ -40,8 +40,8 @@ public interface TransformerOps<T> {
     }
 
     /** The first term times {@code scale}, plus each of the others in order. All have the same shape. */
-    default T embed(List<Lookup> terms, float scale) {
-        return ops().constant(Lookup.sum(terms, scale));
+    default T embed(List<TableLookup> terms, float scale) {
+        return ops().constant(TableLookup.sum(terms, scale));
     }
 
     default T normalize(T x, Norm norm) {

@@ -204,7 +204,7 @@ public final class StrictBackend implements Backend {
         }
 
         @Override
-        public CpuTensor embed(List<Lookup> terms, float scale) {
+        public CpuTensor embed(List<TableLookup> terms, float scale) {
             terms.forEach(term -> use(term.table()));
             return produce(cpu.transformer().embed(terms, scale));
         }

@@ -8,9 +8,9 @@ import computer.autonet.ml.model.PackedSequences;
 import computer.autonet.ml.tensor.Activation;
 import computer.autonet.ml.tensor.EncoderLayers;
 import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.Lookup;
 import computer.autonet.ml.tensor.Norm;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.TableLookup;
 import computer.autonet.ml.tensor.TransformerOps;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ record BertEncoder(EncoderWeights weights) implements EncoderWeights.Holder {
                 ops,
                 adapters,
                 batch,
-                new Lookup(weights.table(EncoderShape.TOKEN_TYPE), new int[batch.tokens().length]),
+                new TableLookup(weights.table(EncoderShape.TOKEN_TYPE), new int[batch.tokens().length]),
                 false);
     }
 
@@ -36,10 +36,11 @@ record BertEncoder(EncoderWeights weights) implements EncoderWeights.Holder {
      * @param types the type embedding of each token in the batch
      * @param firstOnly spares the last layer the work for other tokens, except for their keys and values
      */
-    <T> T states(Ops<T> ops, Function<String, T> adapters, PackedSequences batch, Lookup types, boolean firstOnly) {
+    <T> T states(
+            Ops<T> ops, Function<String, T> adapters, PackedSequences batch, TableLookup types, boolean firstOnly) {
         TransformerOps<T> steps = ops.transformer();
         EncoderLayers stack = layers();
-        var positions = new Lookup(weights.table(EncoderShape.POSITIONS), batch.positions());
+        var positions = new TableLookup(weights.table(EncoderShape.POSITIONS), batch.positions());
         T embeddings = steps.embed(List.of(weights.words(batch.tokens()), types, positions), 1);
         Optional<T> fused = weights.loraRank() == 0
                 ? steps.encoder(stack, embeddings, batch.lengths(), firstOnly)

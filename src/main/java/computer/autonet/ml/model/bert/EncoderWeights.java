@@ -5,9 +5,9 @@ import computer.autonet.ml.model.ParameterLayout;
 import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.Linear;
-import computer.autonet.ml.tensor.Lookup;
 import computer.autonet.ml.tensor.Norm;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.TableLookup;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +93,7 @@ record EncoderWeights(EncoderShape shape, FrozenWeights frozen, int loraRank, Ma
         }
     }
 
-    Lookup words(int[] ids) {
+    TableLookup words(int[] ids) {
         FrozenMatrix words = matrices.computeIfAbsent(EncoderShape.WORDS, name -> {
             int rows = shape.wordsPerPart();
             var parts = new FrozenMatrix[(shape.vocabulary() - 1) / rows + 1];
@@ -103,7 +103,7 @@ record EncoderWeights(EncoderShape shape, FrozenWeights frozen, int loraRank, Ma
                     shape.width(),
                     (row, target, offset) -> parts[row / rows].readRow(row % rows, target, offset));
         });
-        return new Lookup(words, ids);
+        return new TableLookup(words, ids);
     }
 
     /** These projections of a layer's input, which is normalized first if there is a norm. */

@@ -9,8 +9,8 @@ import computer.autonet.ml.model.Objective;
 import computer.autonet.ml.model.PackedSequences;
 import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.ml.tensor.Backend;
-import computer.autonet.ml.tensor.Lookup;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.TableLookup;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.market.TokenRows;
 import computer.autonet.port.training.BlobRef;
@@ -142,8 +142,8 @@ public final class TextHeadModel {
         return ops.values(head.apply(ops, frozen, shape, pooled));
     }
 
-    private static Lookup types(BertEncoder bert, List<TokenRows.Input> inputs) {
-        return new Lookup(
+    private static TableLookup types(BertEncoder bert, List<TokenRows.Input> inputs) {
+        return new TableLookup(
                 bert.weights().table(EncoderShape.TOKEN_TYPE, SECOND_TYPE),
                 inputs.stream()
                         .flatMapToInt(input -> IntStream.range(0, input.ids().length)

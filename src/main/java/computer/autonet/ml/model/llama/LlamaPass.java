@@ -7,10 +7,10 @@ import computer.autonet.ml.model.PackedSequences;
 import computer.autonet.ml.tensor.Activation;
 import computer.autonet.ml.tensor.DecoderOps;
 import computer.autonet.ml.tensor.Linear;
-import computer.autonet.ml.tensor.Lookup;
 import computer.autonet.ml.tensor.Norm;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.RotaryAngles;
+import computer.autonet.ml.tensor.TableLookup;
 import computer.autonet.ml.tensor.TransformerOps;
 import java.util.List;
 import java.util.Optional;
@@ -91,9 +91,11 @@ final class LlamaPass<T> {
     }
 
     private T embed(int[] tokens, int[] positions) {
-        var words = new Lookup(frozen.matrix(names.embeddings()), tokens);
+        var words = new TableLookup(frozen.matrix(names.embeddings()), tokens);
         return steps.embed(
-                gpt2 ? List.of(words, new Lookup(frozen.matrix(DecoderTensors.POSITIONS), positions)) : List.of(words),
+                gpt2
+                        ? List.of(words, new TableLookup(frozen.matrix(DecoderTensors.POSITIONS), positions))
+                        : List.of(words),
                 gemma ? (float) Math.sqrt(shape.width()) : 1);
     }
 
