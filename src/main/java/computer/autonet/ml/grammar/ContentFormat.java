@@ -66,9 +66,13 @@ public final class ContentFormat {
                 && StandardCharsets.UTF_8.newEncoder().canEncode(text.asText());
     }
 
+    public boolean isChoices() {
+        return kind.equals(CHOICES);
+    }
+
     /** Empty unless it is a list of choices. */
     List<String> choiceTexts() {
-        return kind.equals(CHOICES) ? value.valueStream().map(JsonNode::asText).toList() : List.of();
+        return isChoices() ? value.valueStream().map(JsonNode::asText).toList() : List.of();
     }
 
     /** Takes any JSON in the place of {@link #toJson}. A choice has two spellings, each with at most one token more than it has bytes. */

@@ -27,10 +27,12 @@ record ChatPrompt(CompletionModel.Prompt prompt, ReasoningMode reasoning, Option
                 format.isPresent() || tools.filter(OfferedTools::required).isPresent();
         boolean wanted = variables.path(THINKING).asBoolean(false);
         // A format leaves no room for the reasoning that the prompt asks for. But a seed keeps its text across
-        // releases.
+        // releases, except a choice, which must be scored where the answer begins.
         boolean off = variables.has(THINKING)
                 ? !wanted
-                : forced && fields.optional("seed").isEmpty();
+                : forced
+                        && (fields.optional("seed").isEmpty()
+                                || format.filter(ContentFormat::isChoices).isPresent());
         if (off && model.switchesReasoning()) {
             variables.put(THINKING, false);
         }

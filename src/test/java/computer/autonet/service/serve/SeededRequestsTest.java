@@ -11,6 +11,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,15 @@ class SeededRequestsTest {
     @AfterAll
     static void stop() {
         server.close();
+    }
+
+    @Test
+    void llama23ASeededChoiceIsScoredWithoutReasoning() throws IOException {
+        String request = "{'messages':[{'role':'user','content':'Hi'}],'temperature':0,'logprobs':true,"
+                + "'structured_outputs':{'choice':['up','no']}";
+
+        assertThat(server.answer("/chat/completions", request + ",'seed':1}").get("choices"))
+                .isEqualTo(server.answer("/chat/completions", request + "}").get("choices"));
     }
 
     @ParameterizedTest
