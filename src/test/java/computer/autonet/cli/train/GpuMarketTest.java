@@ -41,18 +41,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code market serve --engine gpu} on PoCL and a real node, judged on the Java kernels. */
+/** {@code market serve} and {@code worker} with {@code --engine gpu} on PoCL and a real node, judged on the Java kernels. */
 @Tag("devices")
 class GpuMarketTest {
     private static final long SECONDS = 900;
     private static final SigningKey BUYER = Town.key(StaffedNode.OWNER);
+    private static final Bytes TEXTS = Pieces.request(Stream.of("good", "very bad").map(PieceRows::text).toList());
     private static final String WRONG_BIT = "wrong-bit";
     private static final String FLIPPING = "the device now flips a bit";
 
     @Test
     void device07JurorsConfirmVectorsAndTextsAlsoAfterAWrongBitHasDisabledTheDevice(@TempDir Path folder)
             throws Exception {
-        ProcessBuilder jvm = OpenClDriver.POCL.java(GpuMarketTest.class, folder.toString());
+        ProcessBuilder jvm = OpenClDriver.POCL.java(GpuMarketTest.class, folder.toString(), "provider");
         jvm.command().add(1, "-Dautonet.device.wrong-bit=" + folder.resolve(WRONG_BIT));
         try (var child = Forked.of(jvm, folder.resolve("output"))) {
             assertThat(child.status(SECONDS)).as(child.text()).isZero();
@@ -63,27 +64,27 @@ class GpuMarketTest {
         }
     }
 
+    @Test
+    void aWorkerSellsWithItsDevice(@TempDir Path folder) throws Exception {
+        ProcessBuilder jvm = OpenClDriver.POCL.java(GpuMarketTest.class, folder.toString(), "worker");
+        jvm.command().add(1, "-Dautonet.device.wrong-bit=" + folder.resolve(WRONG_BIT));
+        try (var child = Forked.of(jvm, folder.resolve("output"))) {
+            assertThat(child.status(SECONDS)).as(child.text()).isZero();
+            assertThat(child.text()).containsSubsequence("is exact", FLIPPING, "an answer differs");
+        }
+    }
+
     /** It halts, because the providers serve until the program ends. */
     public static void main(String[] arguments) {
         Path folder = Path.of(arguments[0]);
         try {
             new StaffedNode(folder, "", Optional.empty()).run(KnownVersions.latest(), node -> {
                 Path encoder = ByteLevelBert.write(folder.resolve("bert"), 1);
-                Bytes texts = Pieces.request(
-                        Stream.of("good", "very bad").map(PieceRows::text).toList());
-                Bytes prompts = Pieces.request(
-                        List.of(Bytes.of("{\"prompt\":\"Hi\",\"max_tokens\":6,\"temperature\":0}".getBytes(UTF_8))));
-                buyAndJudge(folder, served(folder, node, encoder, Quantization.NONE), texts, 2);
-                buyAndJudge(
-                        folder,
-                        served(folder, node, TinyLlama.write(folder.resolve("llama")), Quantization.INT4),
-                        prompts,
-                        1);
-
-                MarketClient last = served(folder, node, encoder, Quantization.INT8);
-                System.err.println(FLIPPING);
-                Files.createFile(folder.resolve(WRONG_BIT));
-                buyAndJudge(folder, last, texts, 2);
+                if (arguments[1].equals("worker")) {
+                    sellAsWorker(folder, node, published(node, encoder, Quantization.NONE));
+                } else {
+                    sellAsProvider(folder, node, encoder);
+                }
                 Runtime.getRuntime().halt(0);
             });
         } catch (Exception | AssertionError e) {
@@ -93,19 +94,55 @@ class GpuMarketTest {
         }
     }
 
-    private static MarketClient served(Path folder, Node node, Path model, Quantization quantization) {
+    private static void sellAsProvider(Path folder, Node node, Path encoder) throws IOException {
+        Path decoder = TinyLlama.write(folder.resolve("llama"));
+        Bytes prompt = Bytes.of("{\"prompt\":\"Hi\",\"max_tokens\":6,\"temperature\":0}".getBytes(UTF_8));
+        buyAndJudge(folder, served(folder, node, encoder, Quantization.NONE), TEXTS, 2);
+        buyAndJudge(folder, served(folder, node, decoder, Quantization.INT4), Pieces.request(List.of(prompt)), 1);
+        buyFromFaultyDevice(folder, served(folder, node, encoder, Quantization.INT8));
+    }
+
+    /** A worker joins only a market that has a budget. */
+    private static void sellAsWorker(Path folder, Node node, MarketClient market) throws IOException {
+        try (var unused = MarketBuyer.open(market, BUYER, Amount.ofTokens(1))) {
+            awaitStake(
+                    folder,
+                    node,
+                    market,
+                    List.of("worker", "--auto", "--court=" + market.terms().court(), "--work-dir=" + folder.resolve("w")));
+            buyFromFaultyDevice(folder, market);
+        }
+    }
+
+    /** The first answer of a function is always checked. */
+    private static void buyFromFaultyDevice(Path folder, MarketClient market) throws IOException {
+        System.err.println(FLIPPING);
+        Files.createFile(folder.resolve(WRONG_BIT));
+        buyAndJudge(folder, market, TEXTS, 2);
+    }
+
+    private static MarketClient published(Node node, Path model, Quantization quantization) {
         LocalFunction sold = PackedFunctions.sold(BaseFunctions.of(model.toString(), quantization, note -> {}), 1);
         for (BlobRef blob : sold.function().blobs()) {
             Town.get(node.client().putBlob(BUYER, Town.get(sold.blobs().read(blob))));
         }
-        MarketClient market = FunctionMarketNodeTest.market(node.client(), sold.function());
+        return FunctionMarketNodeTest.market(node.client(), sold.function());
+    }
+
+    private static MarketClient served(Path folder, Node node, Path model, Quantization quantization) {
+        MarketClient market = published(node, model, quantization);
+        awaitStake(
+                folder,
+                node,
+                market,
+                List.of("market", "serve", market.id(), "--price=0.001", "--accept-court=" + market.terms().court()));
+        return market;
+    }
+
+    private static void awaitStake(Path folder, Node node, MarketClient market, List<Object> words) {
         String[] command = TrainRuns.words(
-                "market",
-                "serve",
-                market.id(),
+                words,
                 "--engine=gpu",
-                "--price=0.001",
-                "--accept-court=" + market.terms().court(),
                 StaffedNode.gateway(node),
                 TrainRuns.identity(folder, "keys", "p" + StaffedNode.STRANGER));
         Thread provider = DaemonThreads.start("provider", () -> Main.run(command));
@@ -114,7 +151,6 @@ class GpuMarketTest {
                 SECONDS,
                 () -> !provider.isAlive() || !market.state().providers().isEmpty());
         assertThat(provider.isAlive()).isTrue();
-        return market;
     }
 
     private static void buyAndJudge(Path folder, MarketClient market, Bytes piece, int rows) throws IOException {

@@ -29,7 +29,7 @@ class OpenClCommandsTest {
     private static final int NARROW = 48;
     private static final int WIDE = 16_384;
     /** Leaves out the plain exception class, which the JVM loads to verify a catch clause. */
-    private static final Pattern OPENCL_CODE = Pattern.compile("opencl[.](?!DeviceException)\\w+|libOpenCL|libjsig");
+    private static final Pattern OPENCL_CODE = Pattern.compile("ml[.]device[.](?!DeviceException)\\w+|libOpenCL|libcuda|libjsig");
 
     @TempDir
     Path folder;
@@ -89,7 +89,7 @@ class OpenClCommandsTest {
     /** DEVICE-01 */
     @Test
     void onlyACommandThatAsksForADeviceLoadsOpenClClassesOrLibraries() throws Exception {
-        assertThat(loadedOfOpenCl(2, "device", "check")).contains("opencl.OpenClApi", "libOpenCL");
+        assertThat(loadedOfOpenCl(2, "device", "check")).contains("ml.device.OpenClApi", "libOpenCL");
         assertThat(loadedOfOpenCl(0, List.of(new TrainRuns(folder).command("cpu", job(NARROW)))))
                 .isEmpty();
         try (Forked node = node()) {
