@@ -41,20 +41,33 @@ record SpotCheckedModel(ModelFailover<MarketModel> models, GuardedDevice device,
                         && limit.reason() == GenerationException.Reason.CACHE_FULL);
     }
 
-    /** Repeats one row of a piece, or a whole request of another kind. */
     private void check(Bytes request, int maxUnits, Bytes answer, BooleanSupplier stopped) {
+        try {
+            if (!agrees(request, maxUnits, answer, stopped)) {
+                device.disableForWrongAnswer();
+            }
+        } catch (InvalidRequestException unanswerable) {
+            device.disableForWrongAnswer();
+        } catch (RuntimeException failure) {
+            if (!stopped.getAsBoolean()) {
+                device.warnUnchecked(String.valueOf(failure.getMessage()));
+            }
+        }
+    }
+
+    /** Repeats one row of a piece, or a whole request of another kind. */
+    private boolean agrees(Bytes request, int maxUnits, Bytes answer, BooleanSupplier stopped) {
         Bytes asked = request;
         Bytes claimed = answer;
         if (Pieces.isPiece(request)) {
             List<Bytes> rows = Pieces.rows(request, Pieces.MAX_ROWS);
             int row = ThreadLocalRandom.current().nextInt(rows.size());
             asked = Pieces.request(List.of(rows.get(row)));
-            claimed = Pieces.answer(
-                    List.of(Pieces.results(answer, rows.size()).orElseThrow().get(row)));
+            claimed = Pieces.results(answer, rows.size())
+                    .map(results -> Pieces.answer(List.of(results.get(row))))
+                    .orElse(Bytes.EMPTY);
         }
-        if (!recompute(asked, maxUnits, claimed, stopped).bytes().equals(claimed)) {
-            device.disable("an answer differs from the CPU's, so earlier answers may be wrong too");
-        }
+        return recompute(asked, maxUnits, claimed, stopped).bytes().equals(claimed);
     }
 
     @Override

@@ -32,7 +32,7 @@ final class SpotChecks implements AutoCloseable {
     /**
      * Starts {@code check} if one is due, and waits for the check that runs. One that outlasts the patience goes on in the background.
      *
-     * @param check gets the signal to give up. If it throws, it has found nothing
+     * @param check gets the signal to give up
      */
     void offer(Consumer<BooleanSupplier> check) {
         startIfDue(check).join();

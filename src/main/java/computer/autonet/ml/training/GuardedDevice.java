@@ -23,6 +23,8 @@ public final class GuardedDevice {
     private final RandomGenerator samples;
     private final AtomicBoolean enabled = new AtomicBoolean(true);
     private final Set<String> familiesOnCpu = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean warnedUnchecked = new AtomicBoolean();
+    private volatile boolean answeredWrongly;
 
     /** @param samples chooses the work that the CPU repeats; used only by the training thread */
     public GuardedDevice(Accelerator device, Consumer<Notice> notices, RandomGenerator samples) {
@@ -135,6 +137,23 @@ public final class GuardedDevice {
         } catch (DeviceException e) {
             disable(String.valueOf(e.getMessage()));
             return cpuModel;
+        }
+    }
+
+    /** Disables the device for a wrong answer, which casts doubt on the answers that were not checked. */
+    public void disableForWrongAnswer() {
+        answeredWrongly = true;
+        disable("an answer differs from the CPU's, so earlier answers may be wrong too");
+    }
+
+    public boolean hasAnsweredWrongly() {
+        return answeredWrongly;
+    }
+
+    /** Says once that the CPU cannot repeat the device's work. */
+    public void warnUnchecked(String cause) {
+        if (!warnedUnchecked.getAndSet(true)) {
+            notices.accept(Notice.warning("the CPU could not check an answer of the device: " + cause));
         }
     }
 

@@ -143,21 +143,25 @@ public final class FileInference {
             JobModel answering = task.answering(model);
             // A row of a table is computed in less time than its answer is kept.
             boolean cheap = model.definition().schema().input() instanceof ExampleSchema.Features;
-            AnswerFolder folder = cheap ? settings.computed().disabled() : settings.computed();
-            // A faulty device must not spoil what the CPU computes later.
-            String origin = model.onDevice() ? "device" : "local";
-            PieceFormat format = model.onDevice() ? task.deviceFormat() : task.format();
-            int pieceRows = model.onDevice() ? format.sizes().maxRows() : LOCAL_PIECE_ROWS;
-            try (var cache = new AnswerCache(folder, RowIdentities.of(model).within(origin), source -> true, progress);
+            // What a faulty device has computed must not outlast its run.
+            boolean onDevice = model.device().isPresent();
+            AnswerFolder folder = cheap || onDevice ? settings.computed().disabled() : settings.computed();
+            PieceFormat format = onDevice ? task.deviceFormat() : task.format();
+            int pieceRows = onDevice ? format.sizes().maxRows() : LOCAL_PIECE_ROWS;
+            try (var cache = new AnswerCache(folder, RowIdentities.of(model).within("local"), source -> true, progress);
                     var plan = new RowPlan(rows, cache);
                     var local = new LocalPieces(plan.wanted(), format, answering.local())) {
                 RowReuse.describe(plan, rows, cache).ifPresent(progress);
                 JobOutput output =
-                        write(task, rows, lines, "predicting", () -> plan.results(local.results(pieceRows, cache)));
+                        write(task, rows, lines, "predicting", () -> whileTrusted(plan.results(local.results(pieceRows, cache))));
                 return new JobResult(
                         model, request.output(), output, findings(counts, lines), RowReuse.of(plan), Optional.empty());
             }
         }
+    }
+
+    private Iterator<RowResult> whileTrusted(Iterator<RowResult> results) {
+        return model.device().isEmpty() ? results : new TrustedResults(results, model.device().get());
     }
 
     /**

@@ -1,5 +1,6 @@
 package computer.autonet.service.batch;
 
+import computer.autonet.ml.training.GuardedDevice;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.CodedException;
@@ -47,7 +48,7 @@ import java.util.function.Supplier;
  * @param published whether its files come from the network
  * @param takesPieces false at a market that takes only JSON
  * @param training known only for the folder of a trained model
- * @param onDevice whether {@code local} computes on a GPU
+ * @param device present if {@code local} computes on a GPU
  */
 public record JobModel(
         ModelDefinition definition,
@@ -59,7 +60,7 @@ public record JobModel(
         Supplier<Map<String, byte[]>> preprocessing,
         Supplier<MarketModel> local,
         TrainingColumns training,
-        boolean onDevice) {
+        Optional<GuardedDevice> device) {
     public JobModel(
             ModelDefinition definition,
             Hash id,
@@ -78,8 +79,7 @@ public record JobModel(
                 takesPieces,
                 preprocessing,
                 local,
-                TrainingColumns.UNKNOWN,
-                false);
+                TrainingColumns.UNKNOWN, Optional.empty());
     }
 
     /** A trained model's folder or archive, or a pretrained base by its name or folder. {@code use} selects an encoder's function. */
@@ -104,7 +104,7 @@ public record JobModel(
                 saved::preprocessing,
                 () -> loader.sold(saved),
                 trained.training(),
-                loader.device().isPresent());
+                loader.device());
     }
 
     /** A name of which the Hub supplies nothing may be a mistyped folder, and fails with that code. */
@@ -175,7 +175,7 @@ public record JobModel(
                     return loader.sold(manifest, model.parameters(local.blobs()), local.blobs());
                 },
                 TrainingColumns.UNKNOWN,
-                loader.device().isPresent());
+                loader.device());
     }
 
     static void requireHeap(ModelDefinition definition) {

@@ -98,6 +98,13 @@ final class GpuBenchmark implements Benchmark {
         System.err.println(name + " " + figure);
     }
 
+    private void requireSame(String name, boolean same) {
+        if (!same) {
+            throw new UserError("PROGRAM_FAILED", "the bytes of " + name + " differ from the CPU's", "run device check");
+        }
+        put(name + "SameBytes", true);
+    }
+
     private record Texts(String name, GpuModels model, int rows, int minTokens, int maxTokens) {}
 
     /** A short command on some of the rows gives the time of the start. */
@@ -122,7 +129,7 @@ final class GpuBenchmark implements Benchmark {
         double start = predict(commands, model, few, out, "gpu", quantization);
         boolean same = Arrays.equals(expected, everyNthRow(out, COMPARED_ROWS, 1, rowBytes));
         double whole = predict(commands, model, all, out, "gpu", quantization);
-        put(job.name + "SameBytes", same && Arrays.equals(expected, everyNthRow(out, job.rows, stride, rowBytes)));
+        requireSame(job.name, same && Arrays.equals(expected, everyNthRow(out, job.rows, stride, rowBytes)));
         put(job.name + "Rows", job.rows);
         put(job.name + "StartSeconds", start);
         put(job.name + "CommandSeconds", whole);
@@ -172,7 +179,7 @@ final class GpuBenchmark implements Benchmark {
                     () -> rate(server, requests(random, streams - 1, 16, replyTokens / 4), "total_tokens"));
             same &= server.complete(compared).get("choices").equals(expected);
             batch.join();
-            put("decoderSameBytes", same);
+            requireSame("decoder", same);
             put("oneStreamTokensPerSecond", rate(server, requests(random, 1, 16, replyTokens), "completion_tokens"));
             put(
                     "streamsTokensPerSecond",
@@ -245,7 +252,7 @@ final class GpuBenchmark implements Benchmark {
             notices.stream().filter(Notice::isWarning).findFirst().ifPresent(warning -> {
                 throw new UserError("PROGRAM_FAILED", warning.message(), "run device check");
             });
-            put("loraSameBytes", true);
+            requireSame("lora", true);
             put("loraStepSeconds", seconds);
         } finally {
             owner.shutDown();

@@ -110,6 +110,14 @@ class DeviceFailoverTest {
     }
 
     @Test
+    void device07AnAnswerToARequestThatTheCpuRefusesIsWrong() {
+        try (MarketModel model = sold(() -> (request, units, cancelled) -> echo(PIECE, ""))) {
+            assertThatThrownBy(() -> model.answer(Bytes.EMPTY, 1, () -> false)).hasMessageContaining("not a piece");
+        }
+        assertThat(device.hasAnsweredWrongly()).isTrue();
+    }
+
+    @Test
     void device07ASlowCheckHoldsUpNoAnswerAndClosingEndsIt() {
         var ended = new CompletableFuture<Boolean>();
         try (var checks = new SpotChecks(nanos::get, Duration.ZERO)) {
