@@ -13,8 +13,12 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** A function that a device computes, while the CPU repeats some of its rows (DEVICE-07) and does all judging (DEVICE-08). */
-record SpotCheckedModel(ModelFailover<MarketModel> models, GuardedDevice device, SpotChecks checks)
+record SpotCheckedModel(ModelFailover<MarketModel> models, GuardedDevice device, SpotChecks checks, Object cpuTurn)
         implements MarketModel {
+    SpotCheckedModel(ModelFailover<MarketModel> models, GuardedDevice device, SpotChecks checks) {
+        this(models, device, checks, new Object());
+    }
+
     @Override
     public void prepare() {
         var unused = models.current();
@@ -75,12 +79,12 @@ record SpotCheckedModel(ModelFailover<MarketModel> models, GuardedDevice device,
         return inTurn(models.cpu(), model -> model.recompute(request, maxUnits, claimed, cancelled));
     }
 
-    /** A check in the background may meet a juror, or an answer after a fault. */
-    private static Output inTurn(MarketModel model, Function<MarketModel, Output> work) {
-        if (model.batches()) {
+    /** On the CPU, a check in the background may meet a juror, or an answer after a fault. A model's own threads may need its monitor. */
+    private Output inTurn(MarketModel model, Function<MarketModel, Output> work) {
+        if (model.batches() || !model.equals(models.cpu())) {
             return work.apply(model);
         }
-        synchronized (model) {
+        synchronized (cpuTurn) {
             return work.apply(model);
         }
     }
@@ -102,7 +106,7 @@ record SpotCheckedModel(ModelFailover<MarketModel> models, GuardedDevice device,
 
     /** A view of both models. */
     SpotCheckedModel map(UnaryOperator<MarketModel> view) {
-        return new SpotCheckedModel(models.map(view), device, checks);
+        return new SpotCheckedModel(models.map(view), device, checks, cpuTurn);
     }
 
     @Override

@@ -148,12 +148,17 @@ public final class FileInference {
             AnswerFolder folder = cheap || onDevice ? settings.computed().disabled() : settings.computed();
             PieceFormat format = onDevice ? task.deviceFormat() : task.format();
             int pieceRows = onDevice ? format.sizes().maxRows() : LOCAL_PIECE_ROWS;
-            try (var cache = new AnswerCache(folder, RowIdentities.of(model).within("local"), source -> true, progress);
+            try (var cache =
+                            new AnswerCache(folder, RowIdentities.of(model).within("local"), source -> true, progress);
                     var plan = new RowPlan(rows, cache);
                     var local = new LocalPieces(plan.wanted(), format, answering.local())) {
                 RowReuse.describe(plan, rows, cache).ifPresent(progress);
-                JobOutput output =
-                        write(task, rows, lines, "predicting", () -> whileTrusted(plan.results(local.results(pieceRows, cache))));
+                JobOutput output = write(
+                        task,
+                        rows,
+                        lines,
+                        "predicting",
+                        () -> whileTrusted(plan.results(local.results(pieceRows, cache))));
                 return new JobResult(
                         model, request.output(), output, findings(counts, lines), RowReuse.of(plan), Optional.empty());
             }
@@ -161,7 +166,9 @@ public final class FileInference {
     }
 
     private Iterator<RowResult> whileTrusted(Iterator<RowResult> results) {
-        return model.device().isEmpty() ? results : new TrustedResults(results, model.device().get());
+        return model.device().isEmpty()
+                ? results
+                : new TrustedResults(results, model.device().get());
     }
 
     /**

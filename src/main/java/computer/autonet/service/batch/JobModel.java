@@ -1,6 +1,5 @@
 package computer.autonet.service.batch;
 
-import computer.autonet.ml.training.GuardedDevice;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.CodedException;
@@ -12,6 +11,7 @@ import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.inference.ModelLoader;
+import computer.autonet.ml.training.GuardedDevice;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.market.LocalFunction;
@@ -79,7 +79,8 @@ public record JobModel(
                 takesPieces,
                 preprocessing,
                 local,
-                TrainingColumns.UNKNOWN, Optional.empty());
+                TrainingColumns.UNKNOWN,
+                Optional.empty());
     }
 
     /** A trained model's folder or archive, or a pretrained base by its name or folder. {@code use} selects an encoder's function. */

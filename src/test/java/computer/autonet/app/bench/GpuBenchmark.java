@@ -100,7 +100,8 @@ final class GpuBenchmark implements Benchmark {
 
     private void requireSame(String name, boolean same) {
         if (!same) {
-            throw new UserError("PROGRAM_FAILED", "the bytes of " + name + " differ from the CPU's", "run device check");
+            throw new UserError(
+                    "PROGRAM_FAILED", "the bytes of " + name + " differ from the CPU's", "run device check");
         }
         put(name + "SameBytes", true);
     }

@@ -46,7 +46,8 @@ import org.junit.jupiter.api.io.TempDir;
 class GpuMarketTest {
     private static final long SECONDS = 900;
     private static final SigningKey BUYER = Town.key(StaffedNode.OWNER);
-    private static final Bytes TEXTS = Pieces.request(Stream.of("good", "very bad").map(PieceRows::text).toList());
+    private static final Bytes TEXTS =
+            Pieces.request(Stream.of("good", "very bad").map(PieceRows::text).toList());
     private static final String WRONG_BIT = "wrong-bit";
     private static final String FLIPPING = "the device now flips a bit";
 
@@ -109,7 +110,11 @@ class GpuMarketTest {
                     folder,
                     node,
                     market,
-                    List.of("worker", "--auto", "--court=" + market.terms().court(), "--work-dir=" + folder.resolve("w")));
+                    List.of(
+                            "worker",
+                            "--auto",
+                            "--court=" + market.terms().court(),
+                            "--work-dir=" + folder.resolve("w")));
             buyFromFaultyDevice(folder, market);
         }
     }
@@ -135,7 +140,12 @@ class GpuMarketTest {
                 folder,
                 node,
                 market,
-                List.of("market", "serve", market.id(), "--price=0.001", "--accept-court=" + market.terms().court()));
+                List.of(
+                        "market",
+                        "serve",
+                        market.id(),
+                        "--price=0.001",
+                        "--accept-court=" + market.terms().court()));
         return market;
     }
 

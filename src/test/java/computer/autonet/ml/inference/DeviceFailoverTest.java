@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -115,6 +116,20 @@ class DeviceFailoverTest {
             assertThatThrownBy(() -> model.answer(Bytes.EMPTY, 1, () -> false)).hasMessageContaining("not a piece");
         }
         assertThat(device.hasAnsweredWrongly()).isTrue();
+    }
+
+    @Test
+    void aModelsOwnThreadsMayLockIt() {
+        var onDevice = new MarketModel() {
+            @Override
+            public Output answer(Bytes request, int maxUnits, BooleanSupplier cancelled) {
+                assertThat(Thread.holdsLock(this)).isFalse();
+                return echo(request, "");
+            }
+        };
+        try (MarketModel model = sold(() -> onDevice)) {
+            assertRight(model);
+        }
     }
 
     @Test
