@@ -15,6 +15,7 @@ import computer.autonet.port.training.TrainingException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
@@ -44,6 +45,10 @@ public final class Device implements Backend, AutoCloseable {
     private final DeviceQueue queue;
     private final DeviceMemory memory;
     private final Set<DevicePages> stores = ConcurrentHashMap.newKeySet();
+
+    /** Pages leave this much, so that every admitted model can run by evicting the weights of others. */
+    private final AtomicLong largestAdmitted = new AtomicLong();
+
     private volatile boolean tensorCores;
     private boolean closed;
 
@@ -98,11 +103,6 @@ public final class Device implements Backend, AutoCloseable {
 
     public boolean usesTensorCores() {
         return tensorCores;
-    }
-
-    /** The usable memory that no weights and no pages hold. */
-    public synchronized long freeBytes() {
-        return usableBytes - memory.residentBytes();
     }
 
     public DeviceInfo info() {
@@ -174,8 +174,14 @@ public final class Device implements Backend, AutoCloseable {
     }
 
     private void requireRoom(DeviceFootprint model, long bytes) {
-        requireAtMost(bytes, usableBytes, "of device memory");
+        requireAtMost(bytes, usableBytes - pageBytes(), "of device memory");
         requireAtMost(model.largestTensorBytes(), info.maxBufferBytes(), "in one buffer");
+        largestAdmitted.accumulateAndGet(bytes, Math::max);
+    }
+
+    /** Unlike weights, pages cannot be evicted. */
+    private long pageBytes() {
+        return stores.stream().mapToLong(DevicePages::heldBytes).sum();
     }
 
     private void requireAtMost(long needed, long available, String what) {
@@ -194,17 +200,11 @@ public final class Device implements Backend, AutoCloseable {
         return store;
     }
 
-    /** What the store's model and the weights and pages of other decoders leave. The weights of an idle encoder can be evicted. */
+    /** What other pages leave, beside the largest admitted model and beside the weights of all open decoders. */
     long roomForPages(DevicePages store) {
-        long others = stores.stream()
-                .filter(other -> !other.equals(store))
-                .mapToLong(other -> other.model().weightBytes() + other.heldBytes())
-                .sum();
-        long pass = stores.stream()
-                .mapToLong(open -> inferenceBytes(open.model()) - open.model().weightBytes())
-                .max()
-                .orElse(0);
-        return Math.max(0, usableBytes - store.model().weightBytes() - pass - others);
+        long weights = stores.stream().mapToLong(open -> open.model().weightBytes()).sum();
+        long decoders = inferenceBytes(store.model()) - store.model().weightBytes() + weights;
+        return Math.max(0, usableBytes - Math.max(decoders, largestAdmitted.get()) - pageBytes() + store.heldBytes());
     }
 
     /** Runs {@code free} unless the device has already freed everything. */
@@ -237,7 +237,7 @@ public final class Device implements Backend, AutoCloseable {
             }
 
             private PassLimits limits() {
-                return new PassLimits(spareBytes, maxChunk, fullUnits, tensorCores);
+                return new PassLimits(Math.max(0, spareBytes - pageBytes() / 2), maxChunk, fullUnits, tensorCores);
             }
 
             @Override

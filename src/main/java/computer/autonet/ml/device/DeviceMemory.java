@@ -73,11 +73,6 @@ final class DeviceMemory {
         return heldBytes;
     }
 
-    /** The part of {@link #heldBytes} that is not the pool's. */
-    long residentBytes() {
-        return heldBytes - idleBytes - leasedBytes;
-    }
-
     /** A buffer that stays until it is dropped. */
     DeviceBuffer hold(long bytes) {
         var buffer = new DeviceBuffer(allocate(bytes), bytes);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.cpu.CpuOps;
+import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Subprocess;
 import java.nio.file.Files;
@@ -57,7 +58,7 @@ class CudaContextTest {
         assertThat(Device.list(false)).containsExactly(card);
         try (var device = Device.open(card)) {
             assertThat(device.usesTensorCores()).isTrue();
-            assertThat(device.freeBytes()).isEqualTo(704 << 20);
+            assertThatThrownBy(() -> device.requireRoom(new DeviceFootprint(1 << 30, 0, 0))).hasMessageContaining("Fake card offers 704");
             int size = Driver.STAGING_BYTES / Float.BYTES + 1_001;
             assertThat(CompletableFuture.supplyAsync(() -> device.infer(ops -> sum(ops, size)))
                             .join())

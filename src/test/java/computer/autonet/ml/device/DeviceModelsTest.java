@@ -14,6 +14,10 @@ import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.llama.RandomDecoders;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
+import computer.autonet.ml.tensor.CacheStep;
+import computer.autonet.ml.tensor.KeyValueCache;
+import computer.autonet.ml.tensor.PageStore;
+import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.ml.tensor.cpu.CpuOps;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
@@ -160,6 +164,44 @@ class DeviceModelsTest {
                     .isInstanceOf(DeviceException.class)
                     .hasMessageEndingWith("is closed");
         });
+    }
+
+    @Test
+    void pagesLeaveRoomForAnAdmittedModelAndCountAgainstTheNext() throws Exception {
+        DriverJvm.run(OpenClDriver.POCL, info -> {
+            try (var device = TestDevices.limited(info, 8 << 20)) {
+                var larger = new DeviceFootprint(6 << 20, 0, 0);
+                var shape = new PageStore.Shape(8, 1, 4);
+                PageStore store = device.openPages(shape, new DeviceFootprint(1 << 20, 0, 0));
+                int alone = store.capacity().orElseThrow();
+                device.requireRoom(new DeviceFootprint(4 << 20, 0, 0));
+                int capacity = store.capacity().orElseThrow();
+                assertThat(capacity * shape.pageBytes()).isBetween(3L << 20, 4L << 20);
+                assertThat(capacity).isLessThan(alone);
+
+                var cache = new KeyValueCache(store);
+                for (int pages : new int[] {capacity - 1, 1}) {
+                    CacheStep step = CacheStep.extend(List.of(cache), pages * KeyValueCache.PAGE_TOKENS);
+                    assertThat(device.<float[]>infer(ops -> attendInEachLayer(ops, step, shape))).containsOnly(1);
+                }
+
+                assertThat(device.counters().heldBytes()).isGreaterThanOrEqualTo(capacity * shape.pageBytes());
+                assertThatThrownBy(() -> device.requireRoom(larger)).hasMessageContaining("MiB of device memory");
+                store.close();
+                device.requireRoom(larger);
+            }
+        });
+    }
+
+    /** With a window of one token, the result is that token's values. */
+    private static <T> float[] attendInEachLayer(Ops<T> ops, CacheStep step, PageStore.Shape shape) {
+        T ones = ops.constant(FloatMatrix.filled(step.rows(), shape.headSize(), 1));
+        T x = ones;
+        for (int i = 0; i < shape.layers(); i++) {
+            int layer = i;
+            x = ops.transformer().layer(x, input -> ops.transformer().cachedAttention(step, layer, 1, input, ones, ones));
+        }
+        return ops.values(x);
     }
 
     private static <T> float[] relu(Ops<T> ops, int size) {
