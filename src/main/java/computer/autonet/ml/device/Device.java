@@ -163,6 +163,7 @@ public final class Device implements Backend, AutoCloseable {
     @Override
     public void requireRoom(DeviceFootprint model) {
         try {
+            requireAtMost(inferenceBytes(model), usableBytes - pageBytes() - otherWeightBytes(model), "of device memory");
             requireRoom(model, inferenceBytes(model));
         } catch (DeviceException tooLarge) {
             throw new TrainingException(
@@ -179,6 +180,11 @@ public final class Device implements Backend, AutoCloseable {
         largestAdmitted.accumulateAndGet(bytes, Math::max);
     }
 
+    /** The weights of other open decoders. Those with equal footprints count as adapters on one base; if they are not, they evict each other. */
+    private long otherWeightBytes(DeviceFootprint model) {
+        return stores.stream().map(DevicePages::model).filter(other -> !other.equals(model)).distinct().mapToLong(DeviceFootprint::weightBytes).sum();
+    }
+
     /** Unlike weights, pages cannot be evicted. */
     private long pageBytes() {
         return stores.stream().mapToLong(DevicePages::heldBytes).sum();
@@ -189,7 +195,7 @@ public final class Device implements Backend, AutoCloseable {
             throw new DeviceException(
                     DeviceException.Kind.OUT_OF_MEMORY,
                     "the model needs " + (((needed - 1) >> 20) + 1) + " MiB " + what + ", and " + info.name()
-                            + " offers " + (available >> 20));
+                            + " offers " + (Math.max(0, available) >> 20));
         }
     }
 
@@ -202,8 +208,7 @@ public final class Device implements Backend, AutoCloseable {
 
     /** What other pages leave, beside the largest admitted model and beside the weights of all open decoders. */
     long roomForPages(DevicePages store) {
-        long weights = stores.stream().mapToLong(open -> open.model().weightBytes()).sum();
-        long decoders = inferenceBytes(store.model()) - store.model().weightBytes() + weights;
+        long decoders = inferenceBytes(store.model()) + otherWeightBytes(store.model());
         return Math.max(0, usableBytes - Math.max(decoders, largestAdmitted.get()) - pageBytes() + store.heldBytes());
     }
 

@@ -174,6 +174,7 @@ class DeviceModelsTest {
                 var shape = new PageStore.Shape(8, 1, 4);
                 PageStore store = device.openPages(shape, new DeviceFootprint(1 << 20, 0, 0));
                 int alone = store.capacity().orElseThrow();
+                assertThatThrownBy(() -> device.requireRoom(new DeviceFootprint(7 << 20, 0, 0))).hasMessageContaining("offers 7");
                 device.requireRoom(new DeviceFootprint(4 << 20, 0, 0));
                 int capacity = store.capacity().orElseThrow();
                 assertThat(capacity * shape.pageBytes()).isBetween(3L << 20, 4L << 20);
