@@ -163,7 +163,8 @@ public final class Device implements Backend, AutoCloseable {
     @Override
     public void requireRoom(DeviceFootprint model) {
         try {
-            requireAtMost(inferenceBytes(model), usableBytes - pageBytes() - otherWeightBytes(model), "of device memory");
+            requireAtMost(
+                    inferenceBytes(model), usableBytes - pageBytes() - otherWeightBytes(model), "of device memory");
             requireRoom(model, inferenceBytes(model));
         } catch (DeviceException tooLarge) {
             throw new TrainingException(
@@ -182,7 +183,12 @@ public final class Device implements Backend, AutoCloseable {
 
     /** The weights of other open decoders. Those with equal footprints count as adapters on one base; if they are not, they evict each other. */
     private long otherWeightBytes(DeviceFootprint model) {
-        return stores.stream().map(DevicePages::model).filter(other -> !other.equals(model)).distinct().mapToLong(DeviceFootprint::weightBytes).sum();
+        return stores.stream()
+                .map(DevicePages::model)
+                .filter(other -> !other.equals(model))
+                .distinct()
+                .mapToLong(DeviceFootprint::weightBytes)
+                .sum();
     }
 
     /** Unlike weights, pages cannot be evicted. */

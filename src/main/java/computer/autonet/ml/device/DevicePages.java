@@ -1,5 +1,6 @@
 package computer.autonet.ml.device;
 
+import computer.autonet.ml.tensor.KeyValueCache;
 import computer.autonet.ml.tensor.PageStore;
 import computer.autonet.port.training.DeviceFootprint;
 import java.util.BitSet;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * between buffers. It doubles when a pass needs a page beyond its end. Thread-safe.
  */
 final class DevicePages implements PageStore {
+    /** A decoder's footprint includes these, so they fit even if other models' weights must be evicted for them. */
+    private static final int MIN_PAGES = KeyValueCache.pagesFor(512);
+
     private final Device device;
     private final DeviceMemory memory;
     private final Shape shape;
@@ -104,7 +108,7 @@ final class DevicePages implements PageStore {
     @Override
     public OptionalInt capacity() {
         long layerBytes = (long) Float.BYTES * pageSize;
-        long fitting = device.roomForPages(this) / (shape.pageBytes() + layerBytes);
+        long fitting = Math.max(MIN_PAGES, device.roomForPages(this) / (shape.pageBytes() + layerBytes));
         long addressable = Math.min(device.info().maxBufferBytes() / layerBytes, Integer.MAX_VALUE / pageSize);
         return OptionalInt.of((int) Math.max(heldBytes / shape.pageBytes(), Math.min(fitting, addressable)));
     }

@@ -12,13 +12,13 @@ import computer.autonet.ml.model.llama.Architecture;
 import computer.autonet.ml.model.llama.DecoderShape;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.llama.RandomDecoders;
-import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.CacheStep;
+import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.KeyValueCache;
+import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.PageStore;
-import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.ml.tensor.cpu.CpuOps;
+import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
@@ -174,7 +174,8 @@ class DeviceModelsTest {
                 var shape = new PageStore.Shape(8, 1, 4);
                 PageStore store = device.openPages(shape, new DeviceFootprint(1 << 20, 0, 0));
                 int alone = store.capacity().orElseThrow();
-                assertThatThrownBy(() -> device.requireRoom(new DeviceFootprint(7 << 20, 0, 0))).hasMessageContaining("offers 7");
+                assertThatThrownBy(() -> device.requireRoom(new DeviceFootprint(7 << 20, 0, 0)))
+                        .hasMessageContaining("offers 7");
                 device.requireRoom(new DeviceFootprint(4 << 20, 0, 0));
                 int capacity = store.capacity().orElseThrow();
                 assertThat(capacity * shape.pageBytes()).isBetween(3L << 20, 4L << 20);
@@ -183,7 +184,8 @@ class DeviceModelsTest {
                 var cache = new KeyValueCache(store);
                 for (int pages : new int[] {capacity - 1, 1}) {
                     CacheStep step = CacheStep.extend(List.of(cache), pages * KeyValueCache.PAGE_TOKENS);
-                    assertThat(device.<float[]>infer(ops -> attendInEachLayer(ops, step, shape))).containsOnly(1);
+                    assertThat(device.<float[]>infer(ops -> attendInEachLayer(ops, step, shape)))
+                            .containsOnly(1);
                 }
 
                 assertThat(device.counters().heldBytes()).isGreaterThanOrEqualTo(capacity * shape.pageBytes());
@@ -200,7 +202,8 @@ class DeviceModelsTest {
         T x = ones;
         for (int i = 0; i < shape.layers(); i++) {
             int layer = i;
-            x = ops.transformer().layer(x, input -> ops.transformer().cachedAttention(step, layer, 1, input, ones, ones));
+            x = ops.transformer()
+                    .layer(x, input -> ops.transformer().cachedAttention(step, layer, 1, input, ones, ones));
         }
         return ops.values(x);
     }
