@@ -30,7 +30,7 @@ final class BatchRunner implements AutoCloseable {
 
     BatchRunner(LlamaDecoder decoder, int threads, HeapShare.Weights weights) {
         this.decoder = decoder;
-        HeapShare share = HeapShare.open(weights);
+        HeapShare share = HeapShare.open(weights, decoder.devicePages().isEmpty());
         this.heap = share;
         this.scheduler = new BatchScheduler(
                 decoder, threads, () -> decoder.devicePages().orElseGet(() -> decoder.heapPages(share.cacheBytes())));

@@ -27,6 +27,9 @@ final class BatchScheduler {
     /** Each scored token has a row of logits. */
     static final int MAX_SCORED_TOKENS = 64;
 
+    /** The host reads at most this many whole rows of logits in a step, beside one for each task. */
+    private static final int MAX_EXTRA_ROWS = 128;
+
     /** How many smaller tasks may pass the first one that waits for memory. */
     static final int MAX_OVERTAKES = 16;
 
@@ -255,17 +258,21 @@ final class BatchScheduler {
      */
     private List<LlamaDecoder.Input> inputs(List<Running> batch, boolean onlyRows) {
         int budget = batching.promptTokens() / (!onlyRows && batch.get(0).unread() == 1 ? SHARED_PREFILL_DIVISOR : 1);
+        int extraRows = MAX_EXTRA_ROWS;
         List<LlamaDecoder.Input> inputs = new ArrayList<>();
         for (Running each : batch) {
             int from = each.sequence.length();
             int share = Math.max(1, onlyRows ? budget : budget / (batch.size() - inputs.size()));
-            int to = Math.min(from + Math.min(each.unread(), share), each.task.firstWanted() + MAX_SCORED_TOKENS);
+            boolean greedy = each.task.isGreedy();
+            int scored = greedy ? MAX_SCORED_TOKENS : Math.min(MAX_SCORED_TOKENS, 1 + extraRows);
+            int to = Math.min(from + Math.min(each.unread(), share), each.task.firstWanted() + scored);
+            extraRows -= greedy ? 0 : Math.max(0, to - each.task.firstWanted() - 1);
             budget -= each.unread() == 1 ? 0 : to - from;
             inputs.add(new LlamaDecoder.Input(
                     each.sequence,
                     Arrays.copyOfRange(each.task.tokens(), from, to),
                     Math.max(0, to - each.task.firstWanted()),
-                    each.task.isGreedy()));
+                    greedy));
         }
         return inputs;
     }

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 
 /**
- * An open model's part of the heap. Half of what the weights of all open models leave free is for KV caches, in equal parts.
+ * An open model's part of the heap. Half of what the weights of all open models leave free is for the KV caches on the heap, in equal parts.
  * The rest is for activations, requests and the garbage collector.
  */
 final class HeapShare implements AutoCloseable {
@@ -31,10 +31,15 @@ final class HeapShare implements AutoCloseable {
 
     private static final Map<HeapShare, Weights> OPEN = new WeakHashMap<>();
 
-    private HeapShare() {}
+    private final boolean cachesOnHeap;
 
-    static HeapShare open(Weights weights) {
-        var share = new HeapShare();
+    private HeapShare(boolean cachesOnHeap) {
+        this.cachesOnHeap = cachesOnHeap;
+    }
+
+    /** Of a model whose keys and values are on a device, only the weights count. */
+    static HeapShare open(Weights weights, boolean cachesOnHeap) {
+        var share = new HeapShare(cachesOnHeap);
         synchronized (OPEN) {
             OPEN.put(share, weights);
         }
@@ -44,17 +49,19 @@ final class HeapShare implements AutoCloseable {
     /** It shrinks when another model is opened. */
     long cacheBytes() {
         synchronized (OPEN) {
-            return cacheBytes(Runtime.getRuntime().maxMemory(), OPEN.values());
+            long parts =
+                    OPEN.keySet().stream().filter(share -> share.cachesOnHeap).count();
+            return cacheBytes(Runtime.getRuntime().maxMemory(), OPEN.values(), parts);
         }
     }
 
     /** Models on the same base, such as two rounds of a project, hold its weights once. */
-    static long cacheBytes(long heap, Collection<Weights> models) {
+    static long cacheBytes(long heap, Collection<Weights> models, long parts) {
         Set<Weights> distinct = Set.copyOf(models);
         long quantized = distinct.stream().mapToLong(Weights::quantizedBytes).sum();
         long free = Math.min(heap, PackedForm.memoryLimit(heap) - quantized)
                 - distinct.stream().mapToLong(Weights::heapBytes).sum();
-        return Math.max(0, free) / 2 / Math.max(1, models.size());
+        return Math.max(0, free) / 2 / Math.max(1, parts);
     }
 
     @Override

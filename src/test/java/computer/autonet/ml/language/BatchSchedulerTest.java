@@ -3,6 +3,10 @@ package computer.autonet.ml.language;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.ml.inference.ModelLoader;
+import computer.autonet.ml.tensor.Backend;
+import computer.autonet.ml.tensor.Batching;
+import computer.autonet.ml.tensor.Ops;
 import computer.autonet.port.language.GeneratedText;
 import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.GenerationSettings;
@@ -10,6 +14,7 @@ import computer.autonet.port.language.LogitAdjustments;
 import computer.autonet.port.language.OutputGrammar;
 import computer.autonet.port.language.SamplingControls;
 import computer.autonet.port.language.TextGenerator;
+import computer.autonet.port.training.SavedModel;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +123,37 @@ class BatchSchedulerTest {
         assertThat(statistics.reusedTokens()).isGreaterThan(200);
         assertThat(statistics.evictedPages()).isGreaterThan(pages);
         assertThat(statistics.preemptions()).isPositive();
+    }
+
+    @Test
+    void aDevicesLargeStepBringsFewWholeRowsOfLogitsToTheHost(@TempDir Path folder) throws IOException {
+        var large = new Backend() {
+            @Override
+            public <R> R run(Function<Ops<?>, R> pass) {
+                return Backend.cpu(1).run(pass);
+            }
+
+            @Override
+            public Batching batching() {
+                return new Batching(1, 1, 256, 2_048);
+            }
+        };
+        SavedModel model = LanguageModels.load(TinyLlama.write(folder).toString(), note -> {});
+        try (var placed = (LlamaGenerator) new ModelLoader(large, 1).generator(model)) {
+            var scheduler = new BatchScheduler(placed.batch().decoder(), 1, () -> 100);
+            List<ScoringTask> tasks = IntStream.range(0, 4)
+                    .mapToObj(seed -> new ScoringTask(prompt(60, seed), Optional.empty(), 0))
+                    .toList();
+            tasks.forEach(scheduler::add);
+            scheduler.step();
+            List<GeneratedToken> first =
+                    tasks.stream().flatMap(task -> results(task).stream()).toList();
+            assertThat(first).hasSize(128 + tasks.size());
+
+            scheduler.step();
+            assertThat(results(tasks.get(3)))
+                    .isEqualTo(generator.score(prompt(60, 3), 0, () -> false).subList(1, 59));
+        }
     }
 
     @Test

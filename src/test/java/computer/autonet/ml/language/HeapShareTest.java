@@ -13,21 +13,28 @@ class HeapShareTest {
         return new HeapShare.Weights(Map.of("001.safetensors", BlobRef.of(new byte[bytes])), bytes, 0);
     }
 
+    private static long cacheBytes(long heap, List<HeapShare.Weights> models) {
+        return HeapShare.cacheBytes(heap, models, models.size());
+    }
+
+    @Test
+    void aCopyOnADeviceTakesNoRoomFromTheCpusCopy() {
+        assertThat(HeapShare.cacheBytes(1_000, List.of(weights(600), weights(600)), 1))
+                .isEqualTo(200);
+    }
+
     @Test
     void twoAdaptersOfOneBaseCountItsWeightsOnce() {
-        assertThat(HeapShare.cacheBytes(1_000, List.of(weights(600)))).isEqualTo(200);
-        assertThat(HeapShare.cacheBytes(1_000, List.of(weights(600), weights(600))))
-                .isEqualTo(100);
-        assertThat(HeapShare.cacheBytes(1_000, List.of(weights(600), weights(200))))
-                .isEqualTo(50);
+        assertThat(cacheBytes(1_000, List.of(weights(600)))).isEqualTo(200);
+        assertThat(cacheBytes(1_000, List.of(weights(600), weights(600)))).isEqualTo(100);
+        assertThat(cacheBytes(1_000, List.of(weights(600), weights(200)))).isEqualTo(50);
     }
 
     @Test
     void quantizedWeightsLeaveMoreRoomAndAreHeldBesideTheExactOnes() {
         var quantized = new HeapShare.Weights(weights(640).blobs(), 0, 400);
-        assertThat(HeapShare.cacheBytes(1_000, List.of(quantized))).isEqualTo(400);
-        assertThat(HeapShare.cacheBytes(1_000, List.of(quantized, weights(640))))
-                .isEqualTo(40);
-        assertThat(HeapShare.cacheBytes(10_000, List.of(quantized))).isEqualTo(5_000);
+        assertThat(cacheBytes(1_000, List.of(quantized))).isEqualTo(400);
+        assertThat(cacheBytes(1_000, List.of(quantized, weights(640)))).isEqualTo(40);
+        assertThat(cacheBytes(10_000, List.of(quantized))).isEqualTo(5_000);
     }
 }
