@@ -22,6 +22,11 @@ public record HubName(String repository, Optional<String> revision) {
                 : Optional.empty();
     }
 
+    /** The name as a package URL has it. */
+    public String escaped() {
+        return revision.isEmpty() ? repository : repository + "@" + escapedRevision();
+    }
+
     /** The revision as one segment of a URL, or as part of a file's name. */
     String escapedRevision() {
         return revision.orElse("main").replace("/", "%2F");

@@ -1,6 +1,7 @@
 package computer.autonet.service.train;
 
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
+import computer.autonet.ml.hub.HubName;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.hub.PretrainedBackbone;
 import computer.autonet.ml.hub.PretrainedModel;
@@ -54,7 +55,8 @@ public final class BaseModelName {
                 .filter(name -> !isKeyword(name, settings))
                 .or(() -> chosenFor(initial))
                 .filter(name -> !isLocal(settings) && isName(name) && !PathNames.isFolder(name))
-                .map(name -> PACKAGE_URL + name);
+                .map(name ->
+                        PACKAGE_URL + HubName.parse(name).map(HubName::escaped).orElse(name));
     }
 
     private static Optional<String> chosenFor(SavedModel initial) {

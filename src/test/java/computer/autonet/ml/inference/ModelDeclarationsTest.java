@@ -211,9 +211,14 @@ class ModelDeclarationsTest {
     @Test
     void aLanguageModelsKeysAreCheckedToo() throws IOException {
         TinyLlama.write(folder);
-        declare("generation_config.json", "\"temperature\": 0.6, \"no_repeat_ngram_size\": 2");
+        declare("generation_config.json", "\"temperature\": 0.6, \"num_beams\": 1, \"trained_by\": 2");
         function(EncoderUse.OWN_JOB);
-        assertThat(notes).singleElement().asString().contains("'no_repeat_ngram_size' in");
+        assertThat(notes).singleElement().asString().contains("'trained_by' in");
+
+        declare("generation_config.json", "\"no_repeat_ngram_size\": 2");
+        assertThatThrownBy(() -> function(EncoderUse.OWN_JOB))
+                .hasMessageContainingAll("MODEL_UNSUPPORTED", "no_repeat_ngram_size");
+        Files.delete(folder.resolve("generation_config.json"));
 
         TinyCheckpoint.editConfig(folder, "\"is_causal\": false");
         assertThatThrownBy(() -> function(EncoderUse.OWN_JOB)).hasMessageContaining("is_causal");
