@@ -11,7 +11,7 @@ for variable in ("OMP_NUM_THREADS", "MKL_NUM_THREADS", "ATEN_CPU_CAPABILITY", "M
     os.environ.pop(variable, None)
 os.environ["HF_HUB_OFFLINE"] = "1"
 
-import torch  # noqa: E402
+import torch
 
 DEVICE = "cuda" if torch.cuda.is_available() else "cpu"
 BATCH = 512
