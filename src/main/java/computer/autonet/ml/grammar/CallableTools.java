@@ -19,7 +19,7 @@ public final class CallableTools {
     private final ToolCallFormat format;
     private final boolean required;
     private final boolean parallel;
-    private final SchemaCompiler strict = SchemaCompiler.forStrictTools();
+    private final SchemaCompiler strict = new SchemaCompiler();
     private final SchemaCompiler lenient = SchemaCompiler.lenient();
     private final Map<String, GrammarRule> arguments = new LinkedHashMap<>();
     private final ArrayNode tools = JsonNodeFactory.instance.arrayNode();

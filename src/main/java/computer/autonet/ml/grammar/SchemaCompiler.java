@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -102,25 +101,15 @@ public final class SchemaCompiler {
     private final Set<JsonNode> referenced = Collections.newSetFromMap(new IdentityHashMap<>());
     private final PatternCompiler patterns = new PatternCompiler();
     private final boolean lenient;
-
-    /** Whether optional properties keep the schema's order too. */
-    private final boolean keepsOrder;
-
     private int parts;
     private long characters;
 
     public SchemaCompiler() {
-        this(false, false);
+        this(false);
     }
 
-    private SchemaCompiler(boolean lenient, boolean keepsOrder) {
+    private SchemaCompiler(boolean lenient) {
         this.lenient = lenient;
-        this.keepsOrder = keepsOrder;
-    }
-
-    /** A compiler for strict tools, whose seeded calls keep their text across releases. All properties keep their order. */
-    static SchemaCompiler forStrictTools() {
-        return new SchemaCompiler(false, true);
     }
 
     /**
@@ -128,7 +117,7 @@ public final class SchemaCompiler {
      * or is past its limits, it allows any value of the stated type.
      */
     public static SchemaCompiler lenient() {
-        return new SchemaCompiler(true, false);
+        return new SchemaCompiler(true);
     }
 
     /** The work so far, in steps of a pattern's compilation. The memory of the rules is roughly proportional to it. */
@@ -407,25 +396,12 @@ public final class SchemaCompiler {
             JsonNode value = declared.has(name) ? declared.get(name) : additional;
             members.add(sequence(name(at, name), compile(enter(at, "properties", name, value, at.branches))));
         }
-        IntPredicate isRequired = index -> required.contains(order.get(index));
-        // In a fixed order, an optional property is lost once the model has written a later one.
+        // An optional property may come at any place, or it would be lost once the model has written a later one.
         return JsonRules.object(
-                keepsOrder || (!lenient && required.size() == order.size())
-                        ? ordered(members, isRequired)
-                        : GrammarRule.unordered(members, isRequired, !lenient, JsonRules.COMMA));
-    }
-
-    private static GrammarRule ordered(List<GrammarRule> members, IntPredicate required) {
-        // From the last property back: the members after a comma, and the members where none has been written yet.
-        GrammarRule later = GrammarRule.EMPTY;
-        GrammarRule first = GrammarRule.EMPTY;
-        for (int i = members.size() - 1; i >= 0; i--) {
-            GrammarRule written = sequence(members.get(i), later);
-            boolean optional = !required.test(i);
-            first = optional ? choice(written, first) : written;
-            later = optional ? choice(sequence(JsonRules.COMMA, written), later) : sequence(JsonRules.COMMA, written);
-        }
-        return first;
+                !lenient && required.size() == order.size()
+                        ? joined(members)
+                        : GrammarRule.unordered(
+                                members, index -> required.contains(order.get(index)), !lenient, JsonRules.COMMA));
     }
 
     private GrammarRule name(Place at, String name) {

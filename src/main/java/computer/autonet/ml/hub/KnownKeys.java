@@ -53,7 +53,7 @@ public enum KnownKeys {
             tokenizer_class model_max_length truncation_side do_lower_case strip_accents tokenize_chinese_chars do_basic_tokenize
             add_prefix_space chat_template *_token *_tokens_decoder
 
-            auto_map= add_eos_token=false split_special_tokens=false fix_mistral_regex=false
+            auto_map= split_special_tokens=false fix_mistral_regex=false
 
             *special_tokens *_file name_or_path init_inputs is_local local_files_only from_slow backend processor_class legacy
             clean_up_tokenization_spaces spaces_between_special_tokens errors model_input_names vocab_size use_default_system_prompt
@@ -63,7 +63,7 @@ public enum KnownKeys {
     GENERATION("generation_config.json", false, """
             do_sample temperature top_p top_k repetition_penalty *_token_id
 
-            num_beams=1 no_repeat_ngram_size=0 min_length=0 min_new_tokens=0 min_p=0|0.0 typical_p=1|1.0
+            num_beams=1 no_repeat_ngram_size=0 min_length=0 min_new_tokens=0 typical_p=1|1.0
             bad_words_ids= force_words_ids= sequence_bias= *suppress_tokens= stop_strings=
 
             _* *version max_length max_new_tokens use_cache cache_implementation output_* return_dict_in_generate

@@ -88,6 +88,9 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape,
         if (!json(ModelHub.CONFIG).path("is_causal").asBoolean(true)) {
             throw KnownKeys.refusal(ModelHub.CONFIG, "is_causal as false");
         }
+        if (json(ChatTokenizer.CONFIG).path("add_eos_token").asBoolean()) {
+            throw KnownKeys.refusal(ChatTokenizer.CONFIG, "add_eos_token as true");
+        }
         Stream.of(KnownKeys.MODEL, KnownKeys.TOKENIZER, KnownKeys.GENERATION)
                 .forEach(keys -> keys.check(folder, hub::note));
     }

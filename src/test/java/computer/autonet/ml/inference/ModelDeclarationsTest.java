@@ -220,6 +220,9 @@ class ModelDeclarationsTest {
                 .hasMessageContainingAll("MODEL_UNSUPPORTED", "no_repeat_ngram_size");
         Files.delete(folder.resolve("generation_config.json"));
 
+        declare("tokenizer_config.json", "\"add_eos_token\": true");
+        assertThatThrownBy(() -> function(EncoderUse.OWN_JOB)).hasMessageContaining("add_eos_token");
+
         TinyCheckpoint.editConfig(folder, "\"is_causal\": false");
         assertThatThrownBy(() -> function(EncoderUse.OWN_JOB)).hasMessageContaining("is_causal");
     }
