@@ -49,15 +49,11 @@ final class Bodies {
 
         void take(ByteString chunk) {
             arrived += chunk.size();
-            if (whole.isDone()) {
+            if (whole.isDone() || arrived > most) {
+                free();
                 if (arrived > MAX_DRAINED) {
                     throw new IllegalStateException("the caller keeps sending what was refused");
                 }
-            } else if (arrived > most) {
-                refuse(Problem.of(
-                        Code.TOO_LARGE,
-                        "the body has more than " + most + " bytes",
-                        "send less at a time; put larger content as a blob and name it"));
             } else if (room.resize(gathered.size(), arrived)) {
                 gathered = gathered.concat(chunk);
             } else {
@@ -71,7 +67,14 @@ final class Bodies {
             }
             ByteString all = gathered;
             free();
-            if (failure == null) {
+            // Refused only at its end: an earlier answer closes the connection, and a caller that still sends would
+            // miss it.
+            if (arrived > most) {
+                whole.completeExceptionally(Problem.of(
+                        Code.TOO_LARGE,
+                        "the body has more than " + most + " bytes",
+                        "send less at a time; put larger content as a blob and name it"));
+            } else if (failure == null) {
                 whole.complete(all);
             } else {
                 whole.completeExceptionally(

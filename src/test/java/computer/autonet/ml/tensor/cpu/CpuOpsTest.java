@@ -35,8 +35,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** KERNEL-03: every operator against PyTorch, and against itself on other kernels and threads. */
 class CpuOpsTest {
     /** Instead of {@code apply}, each elementwise function has a case. */
-    private static final Set<String> NOT_OPERATORS =
-            Set.of("constant", "parameter", "backward", "values", "evaluate", "gradient", "arrays", "decoder", "apply");
+    private static final Set<String> NOT_OPERATORS = Set.of(
+            "constant",
+            "parameter",
+            "backward",
+            "values",
+            "evaluate",
+            "gradient",
+            "arrays",
+            "decoder",
+            "transformer",
+            "apply");
 
     private static final int[] LENGTHS = {1, 70, 5, 24};
 
