@@ -110,8 +110,8 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
     /** No answer is as large; keeps a hostile node from filling the memory. */
     private static final int MAX_ANSWER = 64 << 20;
 
-    /** What one stream may send ahead of its reader. */
-    private static final int WINDOW = 1 << 20;
+    /** What the gateway may send ahead of a reader. Half of it is renewed at a time: 100 MB/s at a round trip of 40 ms. */
+    private static final int WINDOW = 8 << 20;
 
     static final String SERVICE = "autonet.v1.GatewayService";
 

@@ -12,8 +12,11 @@ import java.util.function.Predicate;
  * @param wellFormed whether an untrusted output can be used
  */
 public record FramedPieces(PieceFormat.Sizes sizes, Predicate<Bytes> wellFormed) implements PieceFormat {
-    /** A piece's inputs or results; small enough for a slow link, and for many open pieces in memory. */
+    /** A piece's inputs or estimated results. An answer has room for almost eight times as much. */
     public static final int MAX_BYTES = 2 << 20;
+
+    /** The same if the size of each result is known. A slow link gets smaller pieces, since they are also sized by time. */
+    public static final int MAX_EXACT_BYTES = 8 << 20;
 
     @Override
     public Bytes request(List<Bytes> inputs) {

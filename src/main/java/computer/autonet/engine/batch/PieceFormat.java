@@ -14,7 +14,11 @@ public interface PieceFormat {
      * @param batchRows how many rows a provider needs at once for its full speed
      * @param maxBytes of the inputs, and of their results
      */
-    record Sizes(int firstRows, int batchRows, int maxRows, int maxUnits, int maxBytes) {}
+    record Sizes(int firstRows, int batchRows, int maxRows, int maxUnits, int maxBytes) {
+        Sizes withMaxBytes(int bytes) {
+            return new Sizes(firstRows, batchRows, maxRows, maxUnits, bytes);
+        }
+    }
 
     Sizes sizes();
 

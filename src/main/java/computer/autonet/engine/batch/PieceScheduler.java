@@ -19,6 +19,7 @@ final class PieceScheduler {
     /** Each open piece holds a thread and its payloads. */
     private static final int MAX_OPEN = 256;
 
+    /** Bounds the buyer's memory. At 50,000 vectors of 384 numbers a second, it lets a piece travel for 1.7 s. */
     private static final long MAX_OPEN_BYTES = 128 << 20;
 
     /** How long unusually dear providers wait for rivals, in piece times. Else the first to join could take the budget. */
@@ -135,8 +136,8 @@ final class PieceScheduler {
                 continue;
             }
             double backlog = backlogMillis(provider, now);
-            Optional<RowRange> range =
-                    affordable(quote, deterred(quote, wanted(pace(provider), left - backlog)), usable);
+            RowRange wanted = shared(wanted(pace(provider), left - backlog), usable.size());
+            Optional<RowRange> range = affordable(quote, deterred(quote, wanted), usable);
             if (range.isPresent()) {
                 double expected = pace(provider).isMeasured()
                         ? backlog + rows.units(range.get()) / pace(provider).rate()
@@ -151,17 +152,20 @@ final class PieceScheduler {
     /**
      * A second piece travels while the first is computed. It leaves early, because a speed that includes a wait for the link is too
      * low, and would cause the next wait. A model that batches would compute both at once, and so gets it later.
+     * A fast provider's pieces end sooner than they travel, so it gets as many as fill a quarter of a piece time.
      */
     private boolean needsWork(ProviderQuote quote, long now, double leftMillis) {
         int pieces = openAt(quote.provider()).size();
         if (!isWorking(quote.provider(), now) || pieces >= quote.capacity()) {
             return false;
         }
-        double leadMillis = sizes.batchRows() > 1 ? Math.min(pieceMillis / 2.0, leftMillis) : leftMillis;
+        double leadMillis = pieces > 1
+                ? Math.min(pieceMillis / 4.0, leftMillis / 2)
+                : sizes.batchRows() > 1 ? Math.min(pieceMillis / 2.0, leftMillis) : leftMillis;
         return pieces == 0
                 || (pace(quote.provider()).isMeasured()
                         && (pieces < sizes.batchRows() / sizes.maxRows()
-                                || (pieces == 1 && backlogMillis(quote.provider(), now) < leadMillis)));
+                                || backlogMillis(quote.provider(), now) < leadMillis));
     }
 
     /** Takes half of the provider's share of the remaining time, so that all end together. */
@@ -178,6 +182,12 @@ final class PieceScheduler {
         // A partial batch is slower per row, so a full one may take longer than a piece should.
         double allowed = Math.min((double) longestMillis, Math.max(millis, shareMillis));
         return rows.fit(free.first(sizes.batchRows()), (long) (allowed * pace.rate() + unitsPerRow / 2), sizes);
+    }
+
+    /** Shortens a piece so that the open bytes suffice for two pieces at each provider. */
+    private RowRange shared(RowRange range, int providers) {
+        long bytes = MAX_OPEN_BYTES / (2L * providers);
+        return bytes >= sizes.maxBytes() ? range : rows.fit(range, Long.MAX_VALUE, sizes.withMaxBytes((int) bytes));
     }
 
     /** Shortens a piece, but not below one batch, until the stake deters from falsifying it. */

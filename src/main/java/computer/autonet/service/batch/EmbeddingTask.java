@@ -186,7 +186,8 @@ final class EmbeddingTask implements FileTask, ResultLayout {
     }
 
     private BatchRow row(String text) {
-        return new BatchRow(PieceRows.text(prefix + text), 1, ModelFormats.EMBEDDING_BYTES, Bytes.EMPTY);
+        int answerBytes = backbone.isPresent() ? ModelFormats.embeddingBytes(width()) : ModelFormats.EMBEDDING_BYTES;
+        return new BatchRow(PieceRows.text(prefix + text), 1, answerBytes, Bytes.EMPTY);
     }
 
     @Override

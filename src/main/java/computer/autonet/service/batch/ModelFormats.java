@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 
 /** The piece formats of models. A market without blob payloads takes only the JSON of MARKET-12. */
 final class ModelFormats {
-    /** A typical embedding; a piece has room for eight times as much. */
+    /** A typical embedding, for a model whose width is not known. */
     static final int EMBEDDING_BYTES = 2_048;
 
     static final int MAX_JSON_BYTES = MarketRules.MAX_PAYLOAD_BYTES - 100;
@@ -51,7 +51,12 @@ final class ModelFormats {
     }
 
     static PieceFormat embeddings() {
-        return framed(FIRST_TEXTS, ModelFormats::isEmbedding);
+        return framed(FIRST_TEXTS, FramedPieces.MAX_EXACT_BYTES, ModelFormats::isEmbedding);
+    }
+
+    /** The size of a text's result: its number of tokens, and its vector. */
+    static int embeddingBytes(int width) {
+        return Integer.BYTES + Float.BYTES * width;
     }
 
     /** Pieces with as many vectors of this width as an answer holds. */
@@ -68,7 +73,10 @@ final class ModelFormats {
     }
 
     static PieceFormat tokenLabels(int classes) {
-        return framed(FIRST_TEXTS, output -> TokenRows.labels(output, classes).isPresent());
+        return framed(
+                FIRST_TEXTS,
+                FramedPieces.MAX_BYTES,
+                output -> TokenRows.labels(output, classes).isPresent());
     }
 
     /** Results are {@link PieceRows#floats} in either format. */
@@ -81,6 +89,7 @@ final class ModelFormats {
         return pieces
                 ? framed(
                         first,
+                        width == 0 ? FramedPieces.MAX_BYTES : FramedPieces.MAX_EXACT_BYTES,
                         output -> PieceRows.floats(output)
                                 .filter(values -> width == 0 || values.length == width)
                                 .isPresent())
@@ -113,10 +122,9 @@ final class ModelFormats {
         return row;
     }
 
-    private static PieceFormat framed(int firstRows, Predicate<Bytes> wellFormed) {
+    private static PieceFormat framed(int firstRows, int maxBytes, Predicate<Bytes> wellFormed) {
         return new FramedPieces(
-                new PieceFormat.Sizes(firstRows, 1, Pieces.MAX_ROWS, Pieces.MAX_ROWS, FramedPieces.MAX_BYTES),
-                wellFormed);
+                new PieceFormat.Sizes(firstRows, 1, Pieces.MAX_ROWS, Pieces.MAX_ROWS, maxBytes), wellFormed);
     }
 
     private static boolean isGeneration(Bytes output) {
