@@ -1,6 +1,7 @@
 package computer.autonet.api.report;
 
 import computer.autonet.port.training.Quantization;
+import computer.autonet.protocol.market.ModelName;
 import computer.autonet.service.batch.InputFindings;
 import computer.autonet.service.batch.JobForecast;
 import computer.autonet.service.batch.JobModel;
@@ -36,6 +37,8 @@ public final class JobReports {
         return new Report()
                 .with("round", positive(model.round()))
                 .with("model", model.id())
+                .with("model name", model.name().map(ModelName::name))
+                .with("revision", model.name().map(ModelName::revision).filter(known -> !known.isEmpty()))
                 .with("quantize", Optional.of(model.quantization()).filter(type -> type != Quantization.NONE));
     }
 

@@ -12,6 +12,7 @@ import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.market.ModelName;
 import computer.autonet.protocol.market.ProviderHistory;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.terminal.Session;
@@ -53,7 +54,8 @@ public final class MarketReport {
                                                 row.getValue().offer().price().toString()))
                         .with(
                                 "function",
-                                terms.function().map(sold -> sold.description().hash())));
+                                terms.function().map(sold -> sold.description().hash()))
+                        .with("claimed model", terms.modelName().map(ModelName::name)));
     }
 
     /** The terms and providers. */
@@ -72,6 +74,10 @@ public final class MarketReport {
                 .with(
                         "function",
                         terms.function().map(sold -> sold.description().hash()))
+                .with("claimed model", terms.modelName().map(ModelName::name))
+                .with(
+                        "claimed revision",
+                        terms.modelName().map(ModelName::revision).filter(known -> !known.isEmpty()))
                 .with("founder", state.founder())
                 .with(
                         "founder owns project",

@@ -117,7 +117,9 @@ public final class MarketDirectory {
     /** Anyone can create a market for the same function, with terms that prevent challenges or keep providers away. */
     private static boolean isAcceptable(MarketTerms found, MarketTerms wanted) {
         return found.project().equals(wanted.project())
-                && found.function().equals(wanted.function())
+                && found.function()
+                        .map(SoldFunction::blobs)
+                        .equals(wanted.function().map(SoldFunction::blobs))
                 && found.members().equals(wanted.members())
                 && found.blobPayloads() == wanted.blobPayloads()
                 && found.economy().equals(wanted.economy())

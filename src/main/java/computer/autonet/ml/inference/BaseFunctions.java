@@ -2,6 +2,7 @@ package computer.autonet.ml.inference;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.folder.ModelFolder;
+import computer.autonet.ml.hub.HubName;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.ml.hub.PretrainedModel;
@@ -22,6 +23,9 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.market.ModelName;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -68,6 +72,25 @@ public final class BaseFunctions {
                     "name its project, or a Hugging Face model");
         }
         var hub = new ModelHub(System.getenv(), progress);
+        LocalFunction read = read(nameOrFolder, quantization, use, hub, progress);
+        return new LocalFunction(read.function(), read.blobs(), name(nameOrFolder, hub));
+    }
+
+    private static Optional<ModelName> name(String nameOrFolder, ModelHub hub) {
+        Optional<HubName> parsed = HubName.parse(nameOrFolder).filter(any -> !PathNames.isFolder(nameOrFolder));
+        try {
+            Optional<String> commit =
+                    parsed.isEmpty() ? Optional.empty() : hub.cachedCommit(nameOrFolder, folder -> true);
+            return parsed.map(name -> new ModelName(
+                            name.repository(), commit.or(name::revision).orElse("")))
+                    .filter(ModelName::isWellFormed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static LocalFunction read(
+            String nameOrFolder, Quantization quantization, EncoderUse use, ModelHub hub, Consumer<String> progress) {
         if (PretrainedHeads.isImageModel(nameOrFolder, hub)) {
             quantization.requireSupport(false);
             return local(PretrainedHeads.ofImages(nameOrFolder, use.embed(), hub, progress));

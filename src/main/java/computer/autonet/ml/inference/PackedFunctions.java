@@ -31,6 +31,7 @@ public final class PackedFunctions {
         BlobSource weights = packed.frozenSource();
         return new LocalFunction(
                 new MarketFunction.Model(manifest, model.trained()),
-                blob -> (manifest.frozen().containsValue(blob) ? weights : source).read(blob));
+                blob -> (manifest.frozen().containsValue(blob) ? weights : source).read(blob),
+                local.name());
     }
 }

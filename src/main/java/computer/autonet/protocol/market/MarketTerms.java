@@ -162,8 +162,16 @@ public record MarketTerms(
         return function.isPresent() ? Optional.empty() : Optional.of(project);
     }
 
+    /** MARKET-40: what the founder calls the sold function. */
+    public Optional<ModelName> modelName() {
+        return function.flatMap(SoldFunction::name);
+    }
+
     /** A refusal if these terms need later rules than a network has. */
     public Optional<Refusal> unlessEnacted(Law law) {
+        if (modelName().isPresent() && !RulesFeature.MODEL_NAMES.isEnacted(law)) {
+            return RulesFeature.MODEL_NAMES.unlessEnacted(law);
+        }
         if (economy.isPresent()) {
             return RulesFeature.PROPORTIONAL_FINES.unlessEnacted(law);
         }
@@ -185,6 +193,10 @@ public record MarketTerms(
         }
         if (function.isPresent() && function.get().files().size() > SoldFunction.MAX_FILES) {
             return MarketRules.invalid("the function has too many files", "name at most " + SoldFunction.MAX_FILES);
+        }
+        if (modelName().filter(claim -> !claim.isWellFormed()).isPresent()) {
+            return MarketRules.invalid(
+                    "the model's name or revision is malformed", "use up to 200 ASCII letters, digits and _./-");
         }
         if (members.size() > (function.isPresent() ? 0 : MAX_MEMBERS)) {
             return MarketRules.invalid(
@@ -210,7 +222,7 @@ public record MarketTerms(
     }
 
     /** From a request's deadline to its payment at the latest. The extra quarter lets one payment settle many answers. */
-    long settlementMillis() {
+    public long settlementMillis() {
         return windowMillis + windowMillis / 4;
     }
 

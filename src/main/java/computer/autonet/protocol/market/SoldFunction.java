@@ -3,14 +3,16 @@ package computer.autonet.protocol.market;
 import computer.autonet.base.BlobId;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * A deterministic function that a market sells (MARKET-18). The rules never read its blobs.
  *
  * @param files the blobs that the description names, such as weights, so that nodes keep them
+ * @param name what the market's founder calls the model; no part of the function (MARKET-40)
  */
-public record SoldFunction(BlobId description, List<BlobId> files) {
+public record SoldFunction(BlobId description, List<BlobId> files, Optional<ModelName> name) {
     /** The round that offers and requests name, since a function has only one version. */
     public static final int ROUND = 1;
 
@@ -23,7 +25,11 @@ public record SoldFunction(BlobId description, List<BlobId> files) {
 
     /** Sorts the files, so that equal functions have equal terms. */
     public static SoldFunction of(BlobId description, Collection<BlobId> files) {
-        return new SoldFunction(description, files.stream().distinct().sorted().toList());
+        return new SoldFunction(description, files.stream().distinct().sorted().toList(), Optional.empty());
+    }
+
+    public SoldFunction named(Optional<ModelName> claim) {
+        return new SoldFunction(description, files, claim);
     }
 
     /** The description and the files. */

@@ -42,6 +42,7 @@ public enum RulesFeature {
     MARKET_REMEDIES(3, "a repeated challenge, or the recovery of royalties and debts"),
     MARKETS(2, "a market"),
     MODEL_MANIFESTS(2, "this model", Wording.MODEL),
+    MODEL_NAMES(7, "a model's name in a market's terms"),
     MODEL_REVIEWS(3, "a review of a model"),
     NETWORK_COURT(5, "the network's own court"),
     NETWORK_FEE(6, "a fee for validators"),

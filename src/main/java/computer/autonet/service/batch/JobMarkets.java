@@ -12,6 +12,7 @@ import computer.autonet.codec.StorageCodec;
 import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.engine.market.SellerPolicy;
+import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.protocol.court.NetworkCourt;
@@ -20,7 +21,9 @@ import computer.autonet.protocol.market.MarketOffer;
 import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.market.ModelName;
 import computer.autonet.protocol.market.SoldFunction;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
@@ -96,12 +99,27 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work, long units) 
 
     MarketClient create() {
         return MarketClient.create(
-                session.client(), order.payer().key(), terms(new MarketDirectory(session.client(), court())));
+                session.client(),
+                order.payer().key(),
+                terms(new MarketDirectory(session.client(), court()), publicName()));
+    }
+
+    /** MARKET-40: the log is public, so it gets no name that the Hub shows only to this user. */
+    private Optional<ModelName> publicName() {
+        return work.function()
+                .flatMap(LocalFunction::name)
+                .filter(name -> RulesFeature.MODEL_NAMES.isEnacted(
+                        session.await(session.client().law())))
+                .filter(name -> !new ModelHub(System.getenv(), line -> {}).mayBePrivate(name.toString()));
+    }
+
+    private MarketTerms terms(MarketDirectory directory) {
+        return terms(directory, Optional.empty());
     }
 
     /** Longer pieces and larger models get longer deadlines, up to those that workers accept. */
-    private MarketTerms terms(MarketDirectory directory) {
-        SoldFunction sold = work.sold().orElseThrow();
+    private MarketTerms terms(MarketDirectory directory, Optional<ModelName> name) {
+        SoldFunction sold = work.sold().orElseThrow().named(name);
         Hash founder = order.payer().key().identity().address();
         MarketTerms usual = directory.defaultTerms(sold, founder);
         long scale = Math.max(

@@ -26,6 +26,7 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingColumns;
+import computer.autonet.protocol.market.ModelName;
 import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.service.predict.SharedModel;
 import computer.autonet.support.Interruptibly;
@@ -195,6 +196,11 @@ public record JobModel(
                 ? BlobRef.totalSize(manifest.frozen())
                         + new MarketFunction.Model(manifest.withFiles(Map.of(), manifest.preprocessing())).heapBytes()
                 : new MarketFunction.Model(manifest).heapBytes();
+    }
+
+    /** Empty unless this machine has the model from the Hub. A market's claim is never taken for it. */
+    public Optional<ModelName> name() {
+        return function.flatMap(LocalFunction::name);
     }
 
     public boolean generates() {

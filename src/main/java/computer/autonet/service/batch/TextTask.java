@@ -109,7 +109,8 @@ final class TextTask implements FileTask {
                 given.function()
                         .map(local -> new LocalFunction(
                                 new MarketFunction.Model(other, ((MarketFunction.Model) local.function()).trained()),
-                                local.blobs())),
+                                local.blobs(),
+                                local.name())),
                 given.published(),
                 given.takesPieces(),
                 given.preprocessing(),
