@@ -307,6 +307,7 @@ class ArchitectureTest {
     static final ArchRule client = only(
             "client",
             GENERATED,
+            ROOT + "port.market",
             "codec",
             "protocol",
             "base",

@@ -82,7 +82,8 @@ public record LoggedRequest(
     /** Waits for what {@link MarketBuyer#send} returned, or would have returned, for this request. */
     public RequestOutcome outcome(MarketClient market, SigningKey key) {
         var secret = new RequestSecret(Salt.of(salt(market, key).toArray()));
-        Event end = lastEntry(market).events().stream()
+        Draft last = lastEntry(market);
+        Event end = last.events().stream()
                 .filter(event -> endedBy(event) == number)
                 .findFirst()
                 .orElseThrow();
@@ -91,7 +92,11 @@ public record LoggedRequest(
                 + terms.answerMillis()
                 + terms.windowMillis()
                 - market.await(market.client().network()).nowMillis();
-        return market.await(new EndedRequest(state, end).open(market.client(), secret, leftMillis));
+        Optional<Bytes> sent = state.commitsRows() && end instanceof MarketEvent.Answered
+                ? market.await(payload().fetch(market.client()))
+                        .flatMap(encrypted -> secret.open(RequestSecret.Part.INPUT, encrypted))
+                : Optional.empty();
+        return market.await(new EndedRequest(state, last, end).open(market.client(), terms, secret, sent, leftMillis));
     }
 
     /** The input, in the log or in a blob. */

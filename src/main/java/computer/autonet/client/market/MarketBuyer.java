@@ -153,7 +153,8 @@ public final class MarketBuyer implements AutoCloseable {
                     == null;
             ended.request().saltHash().map(waiting::get).ifPresent(outcome -> {
                 if (first) {
-                    outcome.complete(new ShownOutcome(ended.entry(), entry, new EndedRequest(ended.request(), event)));
+                    outcome.complete(new ShownOutcome(
+                            ended.entry(), entry, new EndedRequest(ended.request(), entry.draft(), event)));
                 } else {
                     outcome.completeExceptionally(market.client().lie("shows two requests with one number"));
                 }
@@ -337,7 +338,8 @@ public final class MarketBuyer implements AutoCloseable {
                                     payload.inline(),
                                     payload.blob(),
                                     blobs))
-                            .thenCompose(ask -> submit(ask, intent).thenCompose(shown -> open(shown, ask, secret)));
+                            .thenCompose(
+                                    ask -> submit(ask, intent).thenCompose(shown -> open(shown, ask, secret, input)));
                 })
                 .exceptionallyCompose(failure ->
                         Causes.of(failure) instanceof RefusedException refused && FREE_REFUSALS.contains(refused.code())
@@ -345,9 +347,10 @@ public final class MarketBuyer implements AutoCloseable {
                                 : CompletableFuture.failedFuture(failure));
     }
 
-    private CompletionStage<RequestOutcome> open(ShownOutcome shown, MarketCommand.Ask ask, RequestSecret secret) {
+    private CompletionStage<RequestOutcome> open(
+            ShownOutcome shown, MarketCommand.Ask ask, RequestSecret secret, Bytes input) {
         return shown.request()
-                .open(market.client(), secret, windowMillis)
+                .open(market.client(), terms, secret, Optional.of(input), windowMillis)
                 .thenCompose(outcome ->
                         shown.check(market.client(), ask, secret, outcome).thenApply(checked -> outcome));
     }

@@ -9,7 +9,7 @@ public sealed interface RequestOutcome {
     /** The answer is paid. File {@code challenge} if it proves false. */
     record Answered(PaidAnswer answer, MarketCommand.ChallengeAnswer challenge) implements RequestOutcome {}
 
-    /** The answer is paid, but is missing or does not decrypt. Filing {@code challenge} refunds it. */
+    /** The answer is paid, but is missing, does not decrypt or does not match its root. Filing {@code challenge} refunds it. */
     record Unreadable(Amount cost, MarketCommand.ChallengeAnswer challenge) implements RequestOutcome {}
 
     /** The request was refused, declined or missed, and costs nothing. */

@@ -42,8 +42,8 @@ record ShownOutcome(SealedEntry asked, SealedEntry ended, EndedRequest request) 
 
     private boolean isReply(Command signed) {
         if (request.outcome() instanceof MarketEvent.Answered answer) {
-            return signed.equals(
-                    new MarketCommand.Answer(answer.request(), answer.units(), answer.output(), answer.outputBlob()));
+            return signed.equals(new MarketCommand.Answer(
+                    answer.request(), answer.units(), answer.output(), answer.outputBlob(), request.root()));
         }
         return request.outcome() instanceof MarketEvent.Declined declined
                 && signed.equals(new MarketCommand.Decline(declined.request(), declined.reason()));

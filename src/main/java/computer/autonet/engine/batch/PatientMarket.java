@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -94,8 +95,8 @@ public final class PatientMarket implements PieceMarket, AutoCloseable {
     }
 
     @Override
-    public ProcessId challenge(long request) {
-        return market.challenge(request);
+    public ProcessId challenge(long request, OptionalInt row) {
+        return market.challenge(request, row);
     }
 
     @Override

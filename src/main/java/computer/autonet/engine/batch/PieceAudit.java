@@ -8,6 +8,7 @@ import computer.autonet.protocol.process.Code;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -202,7 +203,8 @@ final class PieceAudit {
             return manual;
         }
         try {
-            return "it is challenged in " + market.challenge(request) + "; follow it with jury show";
+            return "it is challenged in " + market.challenge(request, OptionalInt.empty())
+                    + "; follow it with jury show";
         } catch (RefusedException e) {
             return "its challenge was refused (" + e.getMessage() + ")"
                     + (e.is(Code.INSUFFICIENT_FUNDS) ? "; " + manual : "");

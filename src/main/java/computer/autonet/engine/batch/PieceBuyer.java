@@ -253,7 +253,13 @@ public final class PieceBuyer {
     private static PaidAnswer paid(PieceScheduler.Piece piece, RequestOutcome outcome) {
         if (outcome instanceof RequestOutcome.Unreadable lost) {
             return new PaidAnswer(
-                    lost.challenge().request(), piece.provider(), 0, piece.units(), lost.cost(), Bytes.EMPTY);
+                    lost.challenge().request(),
+                    piece.provider(),
+                    0,
+                    piece.units(),
+                    lost.cost(),
+                    Bytes.EMPTY,
+                    Optional.empty());
         }
         return ((RequestOutcome.Answered) outcome).answer();
     }

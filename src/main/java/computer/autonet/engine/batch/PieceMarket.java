@@ -8,6 +8,7 @@ import computer.autonet.client.market.RequestOutcome;
 import computer.autonet.protocol.market.MarketTerms;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -38,9 +39,10 @@ public interface PieceMarket {
     /**
      * Challenges the answer to a request, and returns the trial.
      *
+     * @param row the false row, counted from 0 in its piece; empty if the answer is unreadable, malformed or overcharged
      * @throws RefusedException with WRONG_PHASE after the challenge window
      */
-    ProcessId challenge(long request);
+    ProcessId challenge(long request, OptionalInt row);
 
     /** Whether an answer's challenge window has ended. */
     boolean isSettled(long request);

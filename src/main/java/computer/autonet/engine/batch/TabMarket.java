@@ -24,6 +24,7 @@ import computer.autonet.protocol.process.Code;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -124,7 +125,7 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
     }
 
     @Override
-    public ProcessId challenge(long request) {
+    public ProcessId challenge(long request, OptionalInt row) {
         return new ChallengeFiler(market.client(), key)
                 .file(terms.court(), market.id(), buyer.challenge(request))
                 .trial();

@@ -15,6 +15,7 @@ import computer.autonet.client.court.BannedModels;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.MarketPayload;
+import computer.autonet.port.market.AnswerRows;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.protocol.crypto.HybridKey;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -27,6 +28,8 @@ import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.ProviderStatus;
 import computer.autonet.protocol.market.RequestSecret;
+import computer.autonet.protocol.market.RowRoot;
+import computer.autonet.protocol.market.RowSubject;
 import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Draft;
@@ -66,6 +69,7 @@ public final class InferenceProvider implements AutoCloseable {
     private final Executor executor;
     private final Consumer<String> log;
     private final long answerMillis;
+    private final MarketTerms terms;
     private final Optional<SoldFunction> function;
     private final BannedFunctions bans;
     private final ReplySender sender;
@@ -103,7 +107,7 @@ public final class InferenceProvider implements AutoCloseable {
         this.models = models;
         this.executor = executor;
         this.log = log;
-        MarketTerms terms = market.terms();
+        this.terms = market.terms();
         this.answerMillis = terms.answerMillis();
         this.function = terms.function();
         this.bans = new BannedFunctions(market.client());
@@ -338,13 +342,16 @@ public final class InferenceProvider implements AutoCloseable {
         }
         Bytes encrypted = seal(secret, RequestSecret.Part.OUTPUT, output.bytes());
         answerBytes.addAndGet(encrypted.size());
+        Optional<RowRoot> rows = secret.filter(known -> request.state().commitsRows())
+                .map(known -> AnswerRows.root(AnswerRows.tree(AnswerRows.of(
+                        RowSubject.of(terms, request.state().round()), known.rowSeed(), input, output.bytes()))));
         boolean blobs = request.state().acceptsBlob();
         return sender.transfer(
                         request.number(),
                         cancelled,
                         () -> MarketPayload.store(market.client(), key, address, encrypted, blobs))
-                .thenApply(stored ->
-                        new MarketCommand.Answer(request.number(), output.units(), stored.inline(), stored.blob()));
+                .thenApply(stored -> new MarketCommand.Answer(
+                        request.number(), output.units(), stored.inline(), stored.blob(), rows));
     }
 
     private MarketCommand decline(long number, Optional<RequestSecret> secret, Throwable failure) {

@@ -140,7 +140,7 @@ public final class Pieces {
         return Bytes.of(out.array());
     }
 
-    private static Optional<List<Bytes>> split(Bytes joined, int maxFields) {
+    static Optional<List<Bytes>> split(Bytes joined, int maxFields) {
         if (!isPiece(joined) || joined.size() > MAX_BYTES) {
             return Optional.empty();
         }

@@ -165,8 +165,9 @@ public sealed interface MarketCommand extends Command {
         }
     }
 
-    /** MARKET-06: the provider's output, and the units that it used. */
-    record Answer(long request, int units, Bytes output, Optional<BlobId> outputBlob) implements MarketCommand, Act {}
+    /** MARKET-06: the provider's output, the units that it used, and its commitment to each row (MARKET-33). */
+    record Answer(long request, int units, Bytes output, Optional<BlobId> outputBlob, Optional<RowRoot> rows)
+            implements MarketCommand, Act {}
 
     /** The provider does not answer, which costs nobody anything. */
     record Decline(long request, Bytes reason) implements MarketCommand, Act {}

@@ -336,6 +336,12 @@ record MarketHandler(MarketState state, Context context) {
                     "the request accepts no blob, or the answer also has an output",
                     "give only the output");
         }
+        if (answer.rows().isPresent() != request.commitsRows()) {
+            return Decision.refuse(
+                    Code.INVALID_ARGUMENT,
+                    request.commitsRows() ? "the answer lacks the root of its rows" : "the request takes no root",
+                    "give a root exactly if the request has commits_rows");
+        }
         return next().conclude(
                         request,
                         new MarketEvent.Answered(

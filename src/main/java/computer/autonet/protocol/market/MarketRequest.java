@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param dueMillis its deadline, less {@link MarketState#outageMillis}
  * @param answerSlot 0 until it is answered
  * @param acceptsBlob whether its answer may be a blob
+ * @param commitsRows whether its answer must have a {@link RowRoot}
  */
 public record MarketRequest(
         long tab,
@@ -23,18 +24,20 @@ public record MarketRequest(
         long dueMillis,
         long answerSlot,
         boolean challenged,
-        boolean acceptsBlob) {
+        boolean acceptsBlob,
+        boolean commitsRows) {
 
     public Amount cost() {
         return price.share(units, 1);
     }
 
     MarketRequest answered(int used, long slot) {
-        return new MarketRequest(tab, provider, round, price, used, saltHash, dueMillis, slot, false, acceptsBlob);
+        return new MarketRequest(
+                tab, provider, round, price, used, saltHash, dueMillis, slot, false, acceptsBlob, commitsRows);
     }
 
     MarketRequest contested() {
         return new MarketRequest(
-                tab, provider, round, price, units, saltHash, dueMillis, answerSlot, true, acceptsBlob);
+                tab, provider, round, price, units, saltHash, dueMillis, answerSlot, true, acceptsBlob, commitsRows);
     }
 }

@@ -50,10 +50,22 @@ final class MarketTransition {
     MarketTransition ask(long tab, Hash provider, int units, Optional<Hash> saltHash, boolean acceptsBlob) {
         MarketOffer offer = Tables.at(state.providers(), provider).offer();
         long due = marketMillis() + state.terms().orElseThrow().answerMillis();
+        // MARKET-33: the request fixes it, so that a change of the rules cannot invalidate an answer on its way.
+        boolean commitsRows = saltHash.isPresent() && RulesFeature.ROW_COMMITMENTS.isEnacted(context.law());
         return record(new MarketEvent.Asked(
                 context.slot(),
                 new MarketRequest(
-                        tab, provider, offer.round(), offer.price(), units, saltHash, due, 0, false, acceptsBlob)));
+                        tab,
+                        provider,
+                        offer.round(),
+                        offer.price(),
+                        units,
+                        saltHash,
+                        due,
+                        0,
+                        false,
+                        acceptsBlob,
+                        commitsRows)));
     }
 
     /** Records how a pending request ended, and tells the program that made it, if one did. */

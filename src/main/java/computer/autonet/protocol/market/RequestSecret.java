@@ -38,6 +38,11 @@ public record RequestSecret(Salt salt) {
         return Salt.of(Hash.digest(parts).toArray());
     }
 
+    /** MARKET-33: the seed of the rows' salts. Its tag keeps it apart from the keys, so it decrypts nothing. */
+    public Hash rowSeed() {
+        return Hash.digest("autonet/market/rows/1".getBytes(UTF_8), salt.toArray());
+    }
+
     public Bytes seal(Part part, Bytes plain) {
         return Bytes.of(Sealing.seal(key(part), plain.toArray()));
     }

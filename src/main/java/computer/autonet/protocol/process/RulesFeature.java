@@ -58,6 +58,7 @@ public enum RulesFeature {
     REVOKED_VOTERS(3, "a link to an Auto ID"),
     ROUND_REMEDIES(3, "relief for honest participants of a round"),
     ROUND_REPORTS(2, "a report of a round's metric"),
+    ROW_COMMITMENTS(7, "a receipt or a private challenge"),
     SAFEGUARDS(2, "forced errors, challenges, robust aggregation and consortia", Wording.PLURAL_TERMS),
     SCALING(3, "training with checkers, a quorum, early stopping or an outer optimiser"),
     STAKE_REUSE(4, "reuse of a released stake"),

@@ -16,6 +16,7 @@ import computer.autonet.protocol.process.Code;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -110,7 +111,7 @@ class PatientMarketTest {
         }
 
         @Override
-        public ProcessId challenge(long request) {
+        public ProcessId challenge(long request, OptionalInt row) {
             throw new UnsupportedOperationException();
         }
 

@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
@@ -158,7 +159,9 @@ class PieceBuyerTest {
                 return output.bytes().isEmpty()
                         ? new RequestOutcome.Unreadable(cost, challenge)
                         : new RequestOutcome.Answered(
-                                new PaidAnswer(number, provider, 1, output.units(), cost, output.bytes()), challenge);
+                                new PaidAnswer(
+                                        number, provider, 1, output.units(), cost, output.bytes(), Optional.empty()),
+                                challenge);
             } catch (MarketModel.InvalidRequestException e) {
                 return new RequestOutcome.Unpaid(new RefusedException(e.code(), e.problem(), e.remedy()));
             }
@@ -172,7 +175,7 @@ class PieceBuyerTest {
         }
 
         @Override
-        public ProcessId challenge(long request) {
+        public ProcessId challenge(long request, OptionalInt row) {
             if (courtIsDown) {
                 throw new IllegalStateException("killed");
             }

@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -246,7 +247,7 @@ class RowPlanTest {
         journal.addSent(new BatchJournal.Sent(salt, provider, range, 0, BatchPolicy.DEFAULT_CHECK, sampled));
         journal.addBought(
                 salt,
-                new PaidAnswer(requests, provider, 1, 1, Amount.ZERO, Bytes.EMPTY),
+                new PaidAnswer(requests, provider, 1, 1, Amount.ZERO, Bytes.EMPTY, Optional.empty()),
                 texts(rows).subList((int) range.from(), (int) range.to()).stream()
                         .map(RowPlanTest::answer)
                         .toList());

@@ -43,6 +43,7 @@ import computer.autonet.ml.model.bert.TinyHeads;
 import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import computer.autonet.port.Evaluators;
 import computer.autonet.port.language.GenerationSettings;
+import computer.autonet.port.market.AnswerRows;
 import computer.autonet.port.market.FunctionRuntime;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
@@ -64,6 +65,7 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.RequestSecret;
+import computer.autonet.protocol.market.RowSubject;
 import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.message.Tag;
@@ -240,7 +242,18 @@ class ComputeMarketTest {
                         number,
                         honest.units() + (inflates ? 1 : 0),
                         secret.seal(RequestSecret.Part.OUTPUT, output),
-                        Optional.empty()));
+                        Optional.empty(),
+                        Optional.of(AnswerRows.root(AnswerRows.tree(AnswerRows.of(
+                                RowSubject.of(market.terms(), 1),
+                                secret.rowSeed(),
+                                secret.open(
+                                                RequestSecret.Part.INPUT,
+                                                market.await(LoggedRequest.read(market, number)
+                                                                .payload()
+                                                                .fetch(market.client()))
+                                                        .orElseThrow())
+                                        .orElseThrow(),
+                                output))))));
         market.await(pending);
 
         assertThat(stakeAfterTrial(market, number)).isLessThan(Amount.ofTokens(181));

@@ -33,6 +33,7 @@ import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.solver.SolverCommand;
+import computer.autonet.testkit.BlankAnswer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -95,7 +96,7 @@ class MarketRetrialTest {
                         SALT,
                         Optional.empty(),
                         false)));
-        accepted(market.ask(BOB, new MarketCommand.Answer(request, 1, Bytes.EMPTY, Optional.empty())));
+        accepted(market.ask(BOB, BlankAnswer.to(market.state, request, 1)));
         accepted(market.ask(BOB, new MarketCommand.Leave()));
     }
 

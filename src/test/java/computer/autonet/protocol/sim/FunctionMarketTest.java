@@ -38,6 +38,7 @@ import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.ProviderHistory;
 import computer.autonet.protocol.market.ProviderStatus;
 import computer.autonet.protocol.market.SoldFunction;
+import computer.autonet.testkit.BlankAnswer;
 import computer.autonet.testkit.MemoryIndex;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -143,8 +144,8 @@ class FunctionMarketTest {
 
         provider.close();
         long request = sim.market.submit(key(BUYER), sim.ask(tab, CHEAP)).slot();
-        assertThatThrownBy(() -> sim.market.submit(
-                        key(CHEAP), new MarketCommand.Answer(request, 1, Bytes.EMPTY, Optional.of(garbage))))
+        assertThatThrownBy(() ->
+                        sim.market.submit(key(CHEAP), BlankAnswer.to(sim.state(), request, 1, Optional.of(garbage))))
                 .hasMessageContaining("accepts no blob");
     }
 
@@ -252,8 +253,7 @@ class FunctionMarketTest {
         BlobId id = BlobId.of(huge);
         sim.workshop.blobs.put(id.hash(), huge);
         sim.market.submit(
-                key(CHEAP),
-                new MarketCommand.Answer(sim.state().pending().firstKey(), 1, Bytes.EMPTY, Optional.of(id)));
+                key(CHEAP), BlankAnswer.to(sim.state(), sim.state().pending().firstKey(), 1, Optional.of(id)));
         sim.file(BUYER, ((RequestOutcome.Unreadable) sim.market.await(sent)).challenge());
         sim.judge(ECHO);
         assertThat(sim.provider(CHEAP).history().convicted()).isOne();

@@ -31,6 +31,7 @@ import computer.autonet.protocol.market.MarketOffer;
 import computer.autonet.protocol.market.ProviderHistory;
 import computer.autonet.protocol.program.ProgramRequest;
 import computer.autonet.protocol.solver.ProviderRecord;
+import computer.autonet.testkit.BlankAnswer;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -308,11 +309,9 @@ class MarketSimulationTest {
                         BUYER,
                         new AccountCommand.Withdraw(
                                 Tables.at(sim.state().tabs(), tab).lock())));
-        var answer = new MarketCommand.Answer(request, 10, Bytes.EMPTY, Optional.empty());
+        var answer = BlankAnswer.to(sim.state(), request, 10);
         refused("NOT_YOURS", () -> submit(DEAR, answer));
-        refused(
-                "INVALID_ARGUMENT",
-                () -> submit(CHEAP, new MarketCommand.Answer(request, 11, Bytes.EMPTY, Optional.empty())));
+        refused("INVALID_ARGUMENT", () -> submit(CHEAP, BlankAnswer.to(sim.state(), request, 11)));
         submit(CHEAP, answer);
         refused("ALREADY_DONE", () -> submit(CHEAP, answer));
         sim.finish();

@@ -20,6 +20,7 @@ import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.solver.ProviderRecord;
 import computer.autonet.protocol.solver.SolverState;
+import computer.autonet.testkit.BlankAnswer;
 import java.util.List;
 import java.util.Optional;
 
@@ -100,7 +101,7 @@ record ScriptedMarket(ScriptedNetwork network, ProcessId id) {
 
     void answer(int provider, long request) {
         int units = Tables.at(state().pending(), request).units();
-        network.send(provider, id, new MarketCommand.Answer(request, units, Bytes.EMPTY, Optional.empty()));
+        network.send(provider, id, BlankAnswer.to(state(), request, units));
     }
 
     void sell(long tab, int provider, int units) {
