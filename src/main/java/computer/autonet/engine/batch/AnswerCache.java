@@ -18,21 +18,20 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
-import javax.crypto.Cipher;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One job's view of the kept answers of one function (BATCH-13). It stores no input, and an answer can be read only with its input.
- * A cache that cannot be written only costs a warning. For one thread at a time.
+ * A cache that cannot be written only costs a warning. One thread may {@link #add} while another does the rest.
  */
 public final class AnswerCache implements AutoCloseable {
     /** The unit in which old answers are deleted. */
@@ -48,7 +47,7 @@ public final class AnswerCache implements AutoCloseable {
         /** The row that wants this answer, if there is one. */
         Optional<BatchRow> wanting(AnswerKey.Name name) throws IOException;
 
-        void found(AnswerKey.Name name, BatchRow row, Bytes answer, Hash provider) throws IOException;
+        void found(AnswerKey.Name name, BatchRow row, RowResult answer, Hash provider) throws IOException;
     }
 
     private final AnswerFolder folder;
@@ -57,10 +56,16 @@ public final class AnswerCache implements AutoCloseable {
     private final Consumer<String> progress;
     private final Set<Hash> foundFalse = new HashSet<>();
     private final SecureRandom random = new SecureRandom();
-    private @Nullable Cipher cipher;
+    private final AnswerCipher reading = new AnswerCipher();
+    private final AnswerCipher writing = new AnswerCipher();
+
+    /** The proofs of the reused pieces, whose files another job may delete. */
+    private final ResultSpool proofs = new ResultSpool();
+
+    private boolean needsProofs;
     private @Nullable OutputStream out;
     private long written;
-    private boolean broken;
+    private volatile boolean broken;
 
     /** Deletes expired answers. Only {@code trusted} ones are reused. */
     public AnswerCache(
@@ -88,11 +93,14 @@ public final class AnswerCache implements AutoCloseable {
         return folder.maxBytes() > 0 && !broken;
     }
 
-    private Cipher cipher() {
-        if (cipher == null) {
-            cipher = AnswerBlock.newCipher();
-        }
-        return cipher;
+    /** RECEIPT-07: from now on, no answer without a proof is reused. */
+    public void requireProofs() {
+        needsProofs = true;
+    }
+
+    /** The proof of a reused piece, by its number in a {@link ProofPlace}. */
+    Bytes proof(int piece) {
+        return proofs.get(piece).output();
     }
 
     private List<Path> files() {
@@ -106,22 +114,37 @@ public final class AnswerCache implements AutoCloseable {
 
     /**
      * Reads the names of all of the function's answers, and the answers that are wanted. A file that has one counts as used.
-     * Recomputed answers come first, so that a run with a full check replaces a false answer that escaped a sample.
+     * Recomputed answers come first, so that a run with a full check replaces a false answer that escaped a sample. Among equally
+     * checked ones, those with a proof come first.
      */
     void search(Search search) throws IOException {
         Map<Source, Boolean> usable = new HashMap<>();
-        Predicate<Source> once =
-                source -> usable.computeIfAbsent(source, key -> trusted.test(key) && !isFalse(key.provider));
-        search(search, once.and(source -> source.share == Law.WHOLE));
-        if (usable.keySet().stream().anyMatch(once.and(source -> source.share < Law.WHOLE))) {
-            search(search, once);
+        var ranks = new TreeSet<>(Set.of(0));
+        while (!ranks.isEmpty()) {
+            int current = ranks.pollFirst();
+            search(search, block -> {
+                int rank = (block.origin().share == Law.WHOLE ? 0 : 2) + (block.hasProof() ? 0 : 1);
+                boolean wanted = (block.hasProof() || !needsProofs)
+                        && usable.computeIfAbsent(block.origin(), key -> trusted.test(key) && !isFalse(key.provider));
+                if (wanted && rank > current) {
+                    ranks.add(rank);
+                }
+                return wanted && rank == current;
+            });
         }
     }
 
-    private void search(Search search, Predicate<Source> usable) throws IOException {
+    private void search(Search search, Predicate<AnswerBlock> usable) throws IOException {
         for (Path path : files()) {
             try (var file = new RandomAccessFile(path.toFile(), "r")) {
-                if (search(file, search, usable)) {
+                long size = file.length();
+                boolean used = false;
+                Optional<AnswerBlock> next = AnswerBlock.read(file, 0, size);
+                while (next.isPresent()) {
+                    used |= usable.test(next.get()) && search(file, next.get(), search);
+                    next = AnswerBlock.read(file, next.get().end(), size);
+                }
+                if (used) {
                     AnswerFolder.touch(path);
                 }
             } catch (FileNotFoundException deleted) {
@@ -130,46 +153,49 @@ public final class AnswerCache implements AutoCloseable {
         }
     }
 
-    private boolean search(RandomAccessFile file, Search search, Predicate<Source> usable) throws IOException {
-        long size = file.length();
+    /** Returns whether the block had a wanted answer. One with a damaged proof has none. */
+    private boolean search(RandomAccessFile file, AnswerBlock block, Search search) throws IOException {
+        int piece = Math.toIntExact(proofs.count());
         boolean used = false;
-        Optional<AnswerBlock> next = AnswerBlock.read(file, 0, size);
-        while (next.isPresent()) {
-            AnswerBlock block = next.get();
-            for (AnswerBlock.Item item : usable.test(block.origin()) ? block.items() : List.<AnswerBlock.Item>of()) {
-                Optional<BatchRow> row = search.wanting(item.name());
-                Optional<Bytes> answer = row.isPresent()
-                        ? block.answer(file, item, identity.key(row.get()), cipher())
-                        : Optional.empty();
-                if (answer.isPresent()) {
-                    search.found(item.name(), row.get(), answer.get(), block.origin().provider);
-                    used = true;
-                }
+        for (AnswerBlock.Item item : block.items()) {
+            Optional<BatchRow> row = search.wanting(item.name());
+            Optional<Bytes> answer =
+                    row.isPresent() ? block.answer(file, item, identity.key(row.get()), reading) : Optional.empty();
+            if (answer.isEmpty()) {
+                continue;
             }
-            next = AnswerBlock.read(file, block.end(), size);
+            if (!used && block.hasProof()) {
+                Optional<Bytes> proof = block.proof(file);
+                if (proof.isEmpty()) {
+                    return false;
+                }
+                proofs.add(new RowResult(proof.get(), Optional.empty()));
+            }
+            long place = block.hasProof() ? new ProofPlace(true, piece, item.index()).toLong() : RowResult.NO_PLACE;
+            search.found(
+                    item.name(),
+                    row.get(),
+                    new RowResult(answer.get(), Optional.empty(), place),
+                    block.origin().provider);
+            used = true;
         }
         return used;
     }
 
     /** Keeps a piece's results, except errors, which end a job only after they are recomputed. They survive a kill from now on. */
     public void add(Source origin, RowSpool rows, RowRange range, List<RowResult> results) {
-        if (!isEnabled()) {
+        add(origin, rows, range, results, Bytes.EMPTY);
+    }
+
+    /** The same with the piece's proof, which is empty if it has none. */
+    void add(Source origin, RowSpool rows, RowRange range, List<RowResult> results, Bytes proof) {
+        if (!isEnabled() || results.stream().allMatch(result -> result.error().isPresent())) {
             return;
         }
         List<AnswerKey> keys = new ArrayList<>();
-        List<Bytes> answers = new ArrayList<>();
-        Iterator<BatchRow> inputs = rows.iterator(range);
-        for (RowResult result : results) {
-            BatchRow row = inputs.next();
-            if (result.error().isEmpty()) {
-                keys.add(identity.key(row));
-                answers.add(result.output());
-            }
-        }
+        rows.iterator(range.first(results.size())).forEachRemaining(row -> keys.add(identity.key(row)));
         try {
-            if (!keys.isEmpty()) {
-                append(AnswerBlock.encode(origin, keys, answers, cipher(), random.nextLong()));
-            }
+            append(AnswerBlock.encode(origin, keys, results, proof, writing, random.nextLong()));
         } catch (IOException e) {
             fail(e);
         }
@@ -246,7 +272,7 @@ public final class AnswerCache implements AutoCloseable {
         }
     }
 
-    private void fail(IOException cause) {
+    private synchronized void fail(IOException cause) {
         if (!broken) {
             progress.accept("warning: answers are not kept for later jobs, because " + folder.path()
                     + " cannot be used (" + IoFailure.reason(cause) + "); choose another folder with --cache-dir");
@@ -256,7 +282,7 @@ public final class AnswerCache implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
+        try (proofs) {
             endFile();
         } catch (IOException e) {
             fail(e);

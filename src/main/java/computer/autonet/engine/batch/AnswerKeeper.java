@@ -2,20 +2,27 @@ package computer.autonet.engine.batch;
 
 import computer.autonet.base.Hash;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.support.DaemonThreads;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /**
  * Copies a journal's answers to the cache while the job runs (BATCH-14). A piece waits until all of its provider's sampled pieces up
- * to it have been recomputed, so a job that is killed leaves nothing that its own checks would have held back.
+ * to it have been recomputed, so a job that is killed leaves nothing that its own checks would have held back. The copying has a thread of its own, so that it delays no request.
  */
-public final class AnswerKeeper {
+public final class AnswerKeeper implements AutoCloseable {
     private final BatchJournal journal;
     private final RowSpool rows;
     private final AnswerCache cache;
     private final Map<Hash, Deque<BatchJournal.Bought>> waiting = new HashMap<>();
+    private final ExecutorService copier = Executors.newSingleThreadExecutor(DaemonThreads.named("autonet-keeper"));
+    private CompletableFuture<?> copied = CompletableFuture.completedFuture(true);
     private int seen;
 
     public AnswerKeeper(BatchJournal journal, RowSpool rows, AnswerCache cache) {
@@ -52,11 +59,21 @@ public final class AnswerKeeper {
 
     private void keep(BatchJournal.Bought piece, long share) {
         if (cache.isEnabled()) {
-            cache.add(
-                    new AnswerCache.Source(piece.sent().provider(), journal.isChecked(piece) ? Law.WHOLE : share),
-                    rows,
-                    piece.sent().rows(),
-                    journal.results(piece));
+            var source = new AnswerCache.Source(piece.sent().provider(), journal.isChecked(piece) ? Law.WHOLE : share);
+            copied = copied.thenRunAsync(
+                    () -> cache.add(source, rows, piece.sent().rows(), journal.results(piece)), copier);
+        }
+    }
+
+    /** Waits until the cache has every piece that has passed, also after an interrupt. */
+    @Override
+    public void close() {
+        try {
+            copied.join();
+        } catch (CompletionException e) {
+            BatchLoop.rethrow(e);
+        } finally {
+            copier.shutdown();
         }
     }
 }

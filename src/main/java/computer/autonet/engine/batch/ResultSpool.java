@@ -19,25 +19,23 @@ final class ResultSpool implements AutoCloseable {
         if (rows == null) {
             rows = new RowSpool();
         }
-        Bytes error = result.error()
-                .map(each -> Bytes.of(new RecordBytes()
-                        .put(each.code())
-                        .put(each.problem())
-                        .put(each.remedy())
-                        .toArray()))
-                .orElse(Bytes.EMPTY);
-        rows.add(new BatchRow(error, 1, 0, result.output()));
+        var head = new RecordBytes().put(result.place());
+        result.error()
+                .ifPresent(each -> head.put(each.code()).put(each.problem()).put(each.remedy()));
+        rows.add(new BatchRow(Bytes.of(head.toArray()), 1, 0, result.output()));
     }
 
     RowResult get(long index) {
         BatchRow row = Objects.requireNonNull(rows).get(index);
         var error = ByteBuffer.wrap(row.input().toArray());
+        long place = error.getLong();
         return new RowResult(
                 row.context(),
                 error.hasRemaining()
                         ? Optional.of(new UserError(
                                 RecordBytes.text(error), RecordBytes.text(error), RecordBytes.text(error)))
-                        : Optional.empty());
+                        : Optional.empty(),
+                place);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package computer.autonet.engine.batch;
 
-import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.port.file.PrivateFolder;
 import java.io.IOException;
@@ -144,9 +143,9 @@ public final class RowPlan implements AutoCloseable {
             }
 
             @Override
-            public void found(AnswerKey.Name name, BatchRow row, Bytes answer, Hash provider) throws IOException {
+            public void found(AnswerKey.Name name, BatchRow row, RowResult answer, Hash provider) throws IOException {
                 table.put(name, State.KEPT.at(kept.count()));
-                kept.add(new RowResult(answer, Optional.empty()));
+                kept.add(answer);
                 providers.add(provider);
                 reusedUnits += row.maxUnits();
             }

@@ -193,8 +193,8 @@ final class TabPurchase {
                 .withBudget(order.budget()
                         .map(budget -> funds.available().min(budget.minus(budget.min(spent))))
                         .orElse(funds.available()));
-        var keeper = new AnswerKeeper(journal, rows, cache);
-        try (var sellers =
+        try (var keeper = new AnswerKeeper(journal, rows, cache);
+                var sellers =
                         new TabMarket(at, order.payer().key(), funds.tab(), work.round(), order.providers(), limited);
                 var patient = new PatientMarket(sellers, session.client().timer(), progress)) {
             if (order.share() > 0) {

@@ -12,6 +12,7 @@ import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.Pieces;
 import computer.autonet.protocol.law.Law;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -26,6 +27,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -162,6 +165,32 @@ class RowPlanTest {
     }
 
     @Test
+    void batch13AnswersOfRelease06AreStillReused() throws Exception {
+        byte[] header = ByteBuffer.allocate(52)
+                .putInt(1)
+                .put(HONEST.toArray())
+                .putLong(Law.WHOLE)
+                .putLong(7)
+                .array();
+        try (RowSpool rows = spool(List.of("a"));
+                AnswerCache cache = cache()) {
+            AnswerKey key = cache.identity().key(rows.get(0));
+            var gcm = Cipher.getInstance("AES/GCM/NoPadding");
+            byte[] nonce = ByteBuffer.allocate(12).putLong(7).array();
+            gcm.init(Cipher.ENCRYPT_MODE, key.secret(), new GCMParameterSpec(128, nonce));
+            gcm.updateAAD(header);
+            byte[] sealed = gcm.doFinal(answer("a").bytes().toArray());
+            ByteBuffer block = ByteBuffer.allocate(72 + sealed.length).put(header);
+            key.name().write(block);
+            Files.write(
+                    cache.folder().newFile(cache.identity(), 1),
+                    block.putInt(sealed.length).put(sealed).array());
+        }
+
+        assertThat(run("a", "b")).containsExactly("b");
+    }
+
+    @Test
     void batch13AnswersExpireUnlessTheyAreUsed() throws IOException {
         run("old");
         run("used");
@@ -269,6 +298,7 @@ class RowPlanTest {
             keeper.update();
             journal.addBanned(LIAR, 99);
             keeper.update();
+            keeper.close();
 
             assertThat(run("a", "b", "c", "d", "e")).containsExactly("c", "d", "e");
         }
