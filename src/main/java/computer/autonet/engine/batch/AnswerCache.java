@@ -227,6 +227,10 @@ public final class AnswerCache implements AutoCloseable {
     public void markFalse(Hash provider) {
         try {
             if (foundFalse.add(provider)) {
+                if (isEnabled()) {
+                    // The provider's first answers may still be on their way to the folder.
+                    Folders.createPrivate(folder.path());
+                }
                 folder.markFalse(provider);
             }
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package computer.autonet.engine.batch;
 
+import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.support.DaemonThreads;
@@ -71,7 +72,7 @@ public final class AnswerKeeper implements AutoCloseable {
         try {
             copied.join();
         } catch (CompletionException e) {
-            BatchLoop.rethrow(e);
+            BatchLoop.rethrow(Causes.of(e));
         } finally {
             copier.shutdown();
         }
