@@ -11,6 +11,7 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Lock;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
@@ -33,6 +34,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -142,7 +144,11 @@ public final class AccountCommands implements Runnable {
                     .with("balance", account.balance())
                     .with("total", account.total())
                     .with("assets", assets(account))
-                    .with("locks", locks(account));
+                    .with("locks", locks(account))
+                    .with(
+                            "stakes at markets",
+                            Optional.of(new LockEnds(session, hash).marketStakes(account))
+                                    .filter(rows -> !rows.isEmpty()));
             ReputationReport.addTo(report, session, hash);
             if (entries > 0) {
                 addEarnings(report, session, hash, entries, output);
@@ -190,7 +196,7 @@ public final class AccountCommands implements Runnable {
     /** A provider's stake, and a lock in a process's own escrow, last until their holder releases them. */
     private static Object until(Lock lock) {
         return lock.untilMillis() == Long.MAX_VALUE
-                ? Report.reworded("released", "no expiry")
+                ? Report.reworded("released", "its holder releases it")
                 : Instant.ofEpochMilli(lock.untilMillis()).toString();
     }
 
@@ -328,8 +334,12 @@ public final class AccountCommands implements Runnable {
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             Hash whose = owner == null ? key.identity().address() : signer.owner(equipment, gateway, owner);
-            Receipt receipt = session.submit(key, session.account(whose), new AccountCommand.Withdraw(lock));
-            output.print(Reports.applied(receipt).with("withdrawn", lock));
+            try {
+                Receipt receipt = session.submit(key, session.account(whose), new AccountCommand.Withdraw(lock));
+                output.print(Reports.applied(receipt).with("withdrawn", lock));
+            } catch (RefusedException e) {
+                throw e.is(Code.STILL_LOCKED) ? new LockEnds(session, whose).explain(lock, e) : e;
+            }
         }
         return 0;
     }

@@ -199,8 +199,9 @@ final class BatchLines {
         return new Request(url.orElseThrow(), body, number, index);
     }
 
-    /** The output line. Unless the input has an error, {@code body} completes the response's body, which has its {@code model}. */
-    static ObjectNode response(InputLines.Line line, List<Bytes> outputs, BiConsumer<Request, ObjectNode> body) {
+    /** The output line. Unless the input has an error, {@code body} completes the response's body, which names the model that answered. */
+    static ObjectNode response(
+            JobModel model, InputLines.Line line, List<Bytes> outputs, BiConsumer<Request, ObjectNode> body) {
         Map<String, String> kept = line.kept();
         ObjectNode result =
                 MarketJson.object().put("id", "batch_req_" + line.origin()).put(CUSTOM_ID, kept.get(CUSTOM_ID));
@@ -210,13 +211,12 @@ final class BatchLines {
             return result;
         }
         var given = (ObjectNode) json(kept.getOrDefault(TEXT, "")).get(BODY);
-        body.accept(
-                new Request(kept.getOrDefault(URL, ""), given, Long.parseLong(line.origin()), 0),
-                result.putObject("response")
-                        .put("status_code", 200)
-                        .put("request_id", "req_" + line.origin())
-                        .putObject(BODY)
-                        .put("model", given.path("model").asText("")));
+        ObjectNode answer = result.putObject("response")
+                .put("status_code", 200)
+                .put("request_id", "req_" + line.origin())
+                .putObject(BODY);
+        body.accept(new Request(kept.getOrDefault(URL, ""), given, Long.parseLong(line.origin()), 0), answer);
+        answer.put("model", model.label());
         result.putNull("error");
         return line.warning().isEmpty() ? result : result.put("warning", line.warning());
     }

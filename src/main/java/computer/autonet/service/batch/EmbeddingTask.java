@@ -205,7 +205,7 @@ final class EmbeddingTask implements FileTask, ResultLayout {
                     lines,
                     results,
                     (line, outputs) ->
-                            BatchLines.response(line, outputs, (asked, body) -> answer(asked, outputs, body)));
+                            BatchLines.response(model, line, outputs, (asked, body) -> answer(asked, outputs, body)));
         }
         return table.write(lines, results);
     }

@@ -203,6 +203,14 @@ public record JobModel(
         return function.flatMap(LocalFunction::name);
     }
 
+    /** BATCH-09: what a batch line calls the model. A quantized language model is sold under another hash than it has here. */
+    String label() {
+        return name().map(ModelName::name)
+                .orElseGet(() -> isBase() && generates() && quantization() != Quantization.NONE
+                        ? ((ModelManifest) definition).family() + "-" + quantization()
+                        : id.toHex());
+    }
+
     public boolean generates() {
         return definition.schema().target() instanceof ExampleSchema.NextToken;
     }

@@ -186,6 +186,7 @@ final class TextHeadTask implements FileTask {
                     lines,
                     results,
                     (line, outputs) -> BatchLines.response(
+                            model,
                             line,
                             outputs,
                             (asked, body) -> RerankRequest.ofBatchLine(asked.body())

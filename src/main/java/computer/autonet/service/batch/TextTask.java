@@ -351,6 +351,7 @@ final class TextTask implements FileTask {
     private JsonNode response(InputLines.Line line, List<Bytes> outputs, BatchCompletions completions) {
         AnswerColumns.countCut(line, outputs.stream().map(MarketJson::read), "", counts);
         return BatchLines.response(
+                model,
                 line,
                 outputs,
                 (given, body) -> body.setAll(completions.answer(

@@ -55,10 +55,11 @@ public final class AutoMarkets implements AutoCloseable {
     private final ModelPool models;
     private final AutoSeller seller;
     private final AutoJury jury;
+    private final SalesReporter sales;
     private final Map<String, String> troubles = new HashMap<>();
     private final ExecutorService requests = Executors.newCachedThreadPool(DaemonThreads.named("autonet-request"));
     private final ScheduledExecutorService timer =
-            Executors.newScheduledThreadPool(2, DaemonThreads.named("autonet-market"));
+            Executors.newScheduledThreadPool(3, DaemonThreads.named("autonet-market"));
 
     public AutoMarkets(
             AutoJoiner joiner,
@@ -79,6 +80,7 @@ public final class AutoMarkets implements AutoCloseable {
                 Runtime.getRuntime().maxMemory(),
                 requests);
         seller = new AutoSeller(client, stakes, policy, models, requests, console);
+        sales = new SalesReporter(client, stakes.seller().identity().address(), console);
         joiner.scanRarelyWhile(seller::isBusy);
         jury = new AutoJury(
                 client,
@@ -124,6 +126,12 @@ public final class AutoMarkets implements AutoCloseable {
                 failure -> report("juror", failure));
         PeriodicTasks.repeat(timer, Duration.ZERO, PAUSE, seller::turn, failure -> report("seller", failure));
         if (service == JuryService.ON_DEMAND) {
+            PeriodicTasks.repeat(
+                    timer,
+                    Duration.ZERO,
+                    PAUSE,
+                    () -> sales.turn(seller.sawJob(), seller.isBusy()),
+                    failure -> report("report of sales", failure));
             var unused = CompletableFuture.supplyAsync(() -> ReferenceSpeed.rowsPerSecond(loader, TIMING), requests)
                     .thenAcceptBoth(
                             client.law(),
@@ -139,11 +147,20 @@ public final class AutoMarkets implements AutoCloseable {
     public void leave() {
         Runnable resign = service == JuryService.ON_DEMAND ? jury::resign : () -> {};
         try {
-            CompletableFuture.allOf(CompletableFuture.runAsync(seller::leaveAll), CompletableFuture.runAsync(resign))
+            CompletableFuture.allOf(CompletableFuture.runAsync(this::leaveMarkets), CompletableFuture.runAsync(resign))
                     .orTimeout(LEAVE_SECONDS, TimeUnit.SECONDS)
                     .join();
         } catch (CompletionException e) {
-            say("seller", "a stake may still be locked; start again, or run market close and court resign");
+            say(
+                    "seller",
+                    "a stake may still be locked; see account show, and start again or run market close and court resign");
+        }
+    }
+
+    private void leaveMarkets() {
+        seller.leaveAll();
+        if (service == JuryService.ON_DEMAND) {
+            sales.finish();
         }
     }
 

@@ -5,6 +5,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.client.market.ProviderStanding;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Lock;
@@ -12,7 +13,6 @@ import computer.autonet.protocol.account.StakeReuse;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
-import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.role.Role;
 import java.util.HashMap;
@@ -91,7 +91,7 @@ final class StakeBudget {
 
     /** A buyer's tab, which is no stake, has an expiry. */
     static boolean isProviderStake(Lock lock) {
-        return lock.holder().kind() == MarketRules.KIND && lock.untilMillis() == Long.MAX_VALUE;
+        return ProviderStanding.isStake(lock);
     }
 
     private boolean isSale(Lock lock) {
