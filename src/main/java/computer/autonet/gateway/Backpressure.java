@@ -88,11 +88,13 @@ public final class Backpressure {
     /**
      * Submits a message in its turn.
      *
+     * @param reply whether it ends a market's request: that has a deadline, and has waited for its own turn
      * @return fails with a {@link Problem} that clients retry if the turn does not come in time
      */
-    CompletionStage<Receipt> pace(Identity signer, Kind target, Supplier<CompletionStage<Receipt>> submission) {
+    CompletionStage<Receipt> pace(
+            Identity signer, Kind target, boolean reply, Supplier<CompletionStage<Receipt>> submission) {
         Optional<CompletionStage<Void>> turn =
-                own.test(signer) || EXEMPT.contains(target) ? Optional.empty() : enqueue();
+                reply || own.test(signer) || EXEMPT.contains(target) ? Optional.empty() : enqueue();
         return turn.map(queued -> queued.thenCompose(now -> submission.get().whenComplete((receipt, failure) -> {
                     if (failure != null) {
                         refund();

@@ -80,8 +80,9 @@ final class BlobIntake {
                         .put(claim, firstByte, chunks)
                         .thenApply(stored ->
                                 response.setSpread(SpreadBlobs.toProto(stored)).build())
-                : access.quotas()
-                        .take(claim, claim.size())
+                : (claim.temporary()
+                                ? access.quotas().takeTemporary(claim)
+                                : access.quotas().take(claim, claim.size()))
                         .thenCompose(taken -> claim.temporary()
                                 ? access.blobs().putTemporary(claim.owner(), claim.blob(), chunks)
                                 : access.blobs().put(claim.owner(), claim.blob(), chunks))

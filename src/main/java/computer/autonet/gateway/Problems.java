@@ -103,7 +103,8 @@ public final class Problems {
             case UNANSWERED -> Problem.unavailable(detail, "ask again in some seconds, here or at another node");
             case ONE_COPY ->
                 Problem.unavailable(
-                        detail, "put it again in some seconds, here or at another node: the others may be cut off");
+                        detail,
+                        "put it again in some seconds, here or at another node: the others may be cut off, or their disks full");
             case TOO_FEW_SHARDS ->
                 Problem.of(
                         Status.Code.DATA_LOSS,
@@ -126,6 +127,12 @@ public final class Problems {
                         Problem.NO_QUOTA,
                         detail,
                         "put ATN into its account, or wait for a day");
+            case DISK_FULL ->
+                Problem.of(
+                        Status.Code.FAILED_PRECONDITION,
+                        "DISK_FULL",
+                        detail,
+                        "retry when the node has deleted delivered payloads, or ask its operator to free space");
             case NOT_AS_CLAIMED ->
                 Problem.of(
                         Code.COMMITMENT_MISMATCH, detail, "put the file again, and do not modify it during the upload");

@@ -8,6 +8,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.process.host.MessageLog;
+import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.v1.Receipt;
 import computer.autonet.v1.SubmitAllRequest;
@@ -212,8 +213,10 @@ final class Submissions {
         MessageLog.taken(id, target);
         Supplier<CompletionStage<computer.autonet.protocol.process.Receipt>> submission =
                 () -> foundings.admit(message).thenCompose(admitted -> log.submit(message));
+        boolean reply = message.input().command() instanceof MarketCommand.Answer
+                || message.input().command() instanceof MarketCommand.Decline;
         return backpressure
-                .map(pacing -> pacing.pace(signer, target.kind(), submission))
+                .map(pacing -> pacing.pace(signer, target.kind(), reply, submission))
                 .orElseGet(submission)
                 .whenComplete((receipt, failure) -> durations.accept(System.nanoTime() - arrived))
                 .exceptionallyCompose(failure -> {

@@ -33,7 +33,9 @@ public final class BlobException extends IOException {
         /** No node is in one of the zones to which the blob is to be confined. */
         UNKNOWN_ZONE,
         /** The blob's zones lack a node for each fragment. */
-        ZONES_TOO_SMALL
+        ZONES_TOO_SMALL,
+        /** The disk is down to its reserve. */
+        DISK_FULL
     }
 
     private final Reason reason;

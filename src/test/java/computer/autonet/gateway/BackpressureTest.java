@@ -9,6 +9,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.process.Receipt;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ class BackpressureTest {
     }
 
     private CompletableFuture<Receipt> send(Identity signer, Kind target) {
-        return pacing.pace(signer, target, () -> {
+        return pacing.pace(signer, target, false, () -> {
                     var receipt = new CompletableFuture<Receipt>();
                     diskFreeMillis = Math.max(now, diskFreeMillis) + WRITE_MILLIS;
                     after(diskFreeMillis - now, () -> {
@@ -133,12 +134,23 @@ class BackpressureTest {
     }
 
     @Test
+    void gate28AProvidersReplyDoesNotWaitBehindRequests() {
+        overdue(3);
+        var request = send(OUTSIDER, MarketRules.KIND);
+        var receipt = new Receipt(new ProcessId(MarketRules.KIND, OWN.address()), 1, now, OWN.address(), List.of());
+        var reply = pacing.pace(OUTSIDER, MarketRules.KIND, true, () -> CompletableFuture.completedFuture(receipt));
+        assertThat(reply).isCompleted();
+        assertThat(request).isNotDone();
+    }
+
+    @Test
     void gate28RejectedMessagesDoNotUseUpTheRate() {
         overdue(3);
         for (int i = 0; i < 400; i++) {
             var unused = pacing.pace(
                     OUTSIDER,
                     Kind.ACCOUNT,
+                    false,
                     () -> CompletableFuture.failedFuture(new IllegalArgumentException("forged")));
         }
         var honest = send(OUTSIDER, Kind.ACCOUNT);

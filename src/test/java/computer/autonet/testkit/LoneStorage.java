@@ -52,7 +52,7 @@ public record LoneStorage(Overlay overlay, BlobAccess access, KeptShards shards)
                 PeerAdmission.open(),
                 clock,
                 Duration.ofMinutes(1));
-        var quotas = new AccountQuotas(new HostedAccounts(processes, network), clock, PER_ATN);
+        var quotas = new AccountQuotas(new HostedAccounts(processes, network), clock, PER_ATN, PER_ATN);
         var offer = new PeerStorage.Offer(
                 new ShardFolder(folder.resolve("shards")),
                 new RecordFolder(folder.resolve("shard-records")),

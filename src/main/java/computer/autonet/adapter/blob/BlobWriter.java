@@ -6,26 +6,34 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.port.BlobException;
+import computer.autonet.port.storage.DiskReserve;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.Optional;
 
 /**
  * Writes one blob to disk: hashes it while writing, syncs it, and only then gives it its name (BLOB-01). If closed early, it
  * leaves nothing.
  */
 final class BlobWriter implements AutoCloseable {
+    /** The free space is measured this often, because concurrent uploads share it. */
+    private static final long MEASURE_BYTES = 1 << 20;
+
     private final BlobFiles files;
+    private final DiskReserve reserve;
     private final long maxBytes;
     private final MessageDigest sha = Hash.sha256();
     private final Path temporary;
     private final FileChannel channel;
     private long written;
+    private long measuredAt = -MEASURE_BYTES;
 
-    BlobWriter(BlobFiles files, long maxBytes) throws IOException {
+    BlobWriter(BlobFiles files, long maxBytes, DiskReserve reserve) throws IOException {
+        this.reserve = reserve;
         this.files = files;
         this.maxBytes = maxBytes;
         this.temporary = files.temporary();
@@ -37,6 +45,13 @@ final class BlobWriter implements AutoCloseable {
         // BLOB-04.
         if (written > maxBytes) {
             throw new BlobException(TOO_LARGE, "a blob has at most " + maxBytes + " bytes here");
+        }
+        if (written - measuredAt >= MEASURE_BYTES) {
+            measuredAt = written;
+            Optional<BlobException> full = reserve.refuses(chunk.remaining());
+            if (full.isPresent()) {
+                throw full.get();
+            }
         }
         sha.update(chunk.duplicate());
         while (chunk.hasRemaining()) {

@@ -6,9 +6,11 @@ import static computer.autonet.port.BlobException.Reason.FAILED;
 import static computer.autonet.port.BlobException.Reason.TOO_LARGE;
 
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Identity;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.Blobs;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.storage.DiskReserve;
 import computer.autonet.support.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,9 +45,11 @@ public final class DiskBlobs implements Blobs, AutoCloseable {
 
     private final BlobFiles files;
     private final long maxBytes;
+    private final DiskReserve reserve;
     private final ThreadPoolExecutor disk;
 
-    private DiskBlobs(BlobFiles files, long maxBytes, int threads) {
+    private DiskBlobs(BlobFiles files, long maxBytes, int threads, DiskReserve reserve) {
+        this.reserve = reserve;
         this.files = files;
         this.maxBytes = maxBytes;
         this.disk = new ThreadPoolExecutor(
@@ -65,13 +69,18 @@ public final class DiskBlobs implements Blobs, AutoCloseable {
      * @param threads how many requests use the disk at once
      */
     public static DiskBlobs open(Path directory, long maxBytes, int threads) throws IOException {
-        return new DiskBlobs(BlobFiles.open(directory), maxBytes, threads);
+        return open(directory, maxBytes, threads, DiskReserve.NONE);
+    }
+
+    /** The same for a store that leaves a reserve on its disk (BLOB-21). */
+    public static DiskBlobs open(Path directory, long maxBytes, int threads, DiskReserve reserve) throws IOException {
+        return new DiskBlobs(BlobFiles.open(directory), maxBytes, threads, reserve);
     }
 
     @Override
     public CompletionStage<BlobId> put(InputStream content) {
         return run(() -> {
-            BlobWriter writer = new BlobWriter(files, maxBytes);
+            BlobWriter writer = new BlobWriter(files, maxBytes, reserve);
             try (content;
                     writer) {
                 byte[] chunk = new byte[CHUNK];
@@ -85,8 +94,23 @@ public final class DiskBlobs implements Blobs, AutoCloseable {
 
     @Override
     public CompletionStage<BlobId> put(Flow.Publisher<byte[]> chunks) {
+        return upload(chunks, () -> new BlobWriter(files, maxBytes, reserve));
+    }
+
+    @Override
+    public CompletionStage<BlobId> putTemporary(Identity uploader, BlobId expected, Flow.Publisher<byte[]> chunks) {
+        return upload(chunks, () -> {
+            Optional<BlobException> full = reserve.refusesPayloads();
+            if (full.isPresent()) {
+                throw full.get();
+            }
+            return new BlobWriter(files, maxBytes, reserve);
+        });
+    }
+
+    private CompletionStage<BlobId> upload(Flow.Publisher<byte[]> chunks, Callable<BlobWriter> opening) {
         CompletableFuture<BlobId> stored = new CompletableFuture<>();
-        chunks.subscribe(new BlobUpload(this, () -> new BlobWriter(files, maxBytes), stored));
+        chunks.subscribe(new BlobUpload(this, opening, stored));
         return stored;
     }
 

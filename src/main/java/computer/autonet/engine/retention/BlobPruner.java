@@ -19,6 +19,7 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.project.policy.RoundPolicies;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
- * Deletes the data, updates and intermediate models of projects, and the payloads of markets, whose retention time has passed.
- * It has no thread of its own, and takes all time from the client's timer. For one thread.
+ * Deletes the data, updates and intermediate models of projects, and the payloads of markets, whose retention time has passed,
+ * and payloads that nobody needs any more. It has no thread of its own, and takes all time from the client's timer. Sweeps take turns.
  */
 public final class BlobPruner {
     /** The logs are read again after this many blobs, so that a decision rests on recent references. */
@@ -50,15 +51,20 @@ public final class BlobPruner {
     private final TemporaryUploads temporary;
     private long previousSweepMillis;
 
-    /** Retention applies to the projects created after the first construction on these rows. */
+    /** Retention applies to the projects created after the first construction on these rows with a {@code retention} above zero. */
     public BlobPruner(NetworkClient client, IndexStore rows, PrunableBlobs blobs, Duration retention) {
         this.client = client;
         this.blobs = blobs;
         this.references = new BlobReferences(rows);
         this.queue = new ExpiryQueue(rows, retention, client.timer().millis());
-        this.payloads = new MarketPayloads(rows, references, new RetentionTimes(rows, retention));
+        this.payloads = new MarketPayloads(client, rows, references, new RetentionTimes(rows, retention));
         this.indexer = new ReferenceIndexer(client, rows, references, queue, payloads);
         this.temporary = new TemporaryUploads(rows);
+    }
+
+    /** Whether this node knows of a payload or another temporary upload that is still stored. */
+    public boolean hasPayloads() {
+        return !temporary.madeBy(Long.MAX_VALUE, "", 1).isEmpty();
     }
 
     /** Prunes all that is due, and returns the number of blobs. After a failure, the next sweep continues the work. */
@@ -67,7 +73,10 @@ public final class BlobPruner {
     }
 
     /** The same for what is due at the given time. */
-    public long sweep(long nowMillis) {
+    public synchronized long sweep(long nowMillis) {
+        if (!payloads.times().isSet() && !hasPayloads()) {
+            return 0;
+        }
         indexer.catchUp();
         long pruned = 0;
         for (var due = queue.next(Optional.empty(), nowMillis); due.isPresent(); due = queue.next(due, nowMillis)) {
@@ -77,12 +86,12 @@ public final class BlobPruner {
                 pruned += prune(due.get());
             }
         }
-        return pruned + prunePayloads(nowMillis) + pruneTemporary(nowMillis);
+        return pruned + pruneUnneeded() + prunePayloads(nowMillis) + pruneTemporary(nowMillis);
     }
 
     /** RETAIN-13. It lags by one sweep, so that a command can follow its upload however short the retention time is. */
     private long pruneTemporary(long nowMillis) {
-        long latest = previousSweepMillis - payloads.times().current().toMillis();
+        long latest = previousSweepMillis - payloads.times().payloadMillis();
         previousSweepMillis = nowMillis;
         long count = 0;
         List<TemporaryUploads.Upload> batch = temporary.madeBy(latest, "", BATCH);
@@ -109,7 +118,7 @@ public final class BlobPruner {
             Map<ProcessId, MarketState> markets = new HashMap<>();
             for (MarketPayloads.Named payload : batch) {
                 long named = payload.namedMillis();
-                if (named + payloads.times().current().toMillis() <= nowMillis
+                if (named + payloads.times().payloadMillis() <= nowMillis
                         && isFinal(markets.computeIfAbsent(payload.market(), this::market), payload.request())
                         && await(blobs.hasExpired(named, named))) {
                     count += release(payload.holder(), payload.blob(), payload.dueMillis()) ? 1 : 0;
@@ -117,6 +126,33 @@ public final class BlobPruner {
                 }
             }
             batch = payloads.due(batch.get(batch.size() - 1).position(), nowMillis, BATCH);
+        }
+        return count;
+    }
+
+    /** RETAIN-14. Nothing is indexed while the requests are chosen, so each market's state is newer than all of them. */
+    private long pruneUnneeded() {
+        Map<ProcessId, MarketState> markets = new HashMap<>();
+        List<MarketPayloads.Request> done = new ArrayList<>();
+        for (var batch = payloads.unneeded("", BATCH);
+                !batch.isEmpty();
+                batch = payloads.unneeded(batch.get(batch.size() - 1).position(), BATCH)) {
+            batch.stream()
+                    .filter(request ->
+                            isFinal(markets.computeIfAbsent(request.market(), this::market), request.number()))
+                    .forEach(done::add);
+        }
+        long count = 0;
+        for (int i = 0; i < done.size(); i++) {
+            // A request has up to two blobs.
+            if (i % (BATCH / 2) == 0) {
+                indexer.catchUp();
+            }
+            for (MarketPayloads.Named payload : payloads.of(done.get(i))) {
+                count += release(payload.holder(), payload.blob(), PrunableBlobs.UNNEEDED) ? 1 : 0;
+                payloads.remove(payload);
+            }
+            payloads.finish(done.get(i));
         }
         return count;
     }

@@ -3,18 +3,34 @@ package computer.autonet.engine.retention;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.port.storage.IndexStore;
 import computer.autonet.port.storage.RetentionTimes;
 import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketEvent;
 import computer.autonet.protocol.process.Draft;
+import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
-/** The markets' input and answer blobs, in the order in which they expire (MARKET-23). */
-record MarketPayloads(IndexStore rows, BlobReferences references, RetentionTimes times) {
+/** The markets' input and answer blobs, in the order in which they expire (MARKET-23), and those that may go earlier (RETAIN-14). */
+record MarketPayloads(NetworkClient client, IndexStore rows, BlobReferences references, RetentionTimes times) {
     /** DUE/MARKET/SLOT, with REQUEST/BLOB/TIME. */
     private static final String PAYLOAD = "payload/";
+
+    /** MARKET/REQUEST/SLOT, with the key and the value of the payload's row. */
+    private static final String OF_REQUEST = "payload-of/";
+
+    /** MARKET/REQUEST, once its buyer has stored the answer, or it has ended without one. */
+    private static final String UNNEEDED = "unneeded/";
+
+    record Request(ProcessId market, long number) {
+        String position() {
+            return market + "/" + RetentionTimes.sortable(number);
+        }
+    }
 
     /** A blob that the entry at {@code slot} named. */
     record Named(long dueMillis, ProcessId market, long slot, long request, BlobId blob, long namedMillis) {
@@ -26,10 +42,19 @@ record MarketPayloads(IndexStore rows, BlobReferences references, RetentionTimes
         String position() {
             return RetentionTimes.sortable(dueMillis) + "/" + market + "/" + slot;
         }
+
+        private String requestKey() {
+            return OF_REQUEST + new Request(market, request).position() + "/" + slot;
+        }
     }
 
     /** Returns whether the entry names a payload. */
     boolean index(ProcessId market, Draft entry) {
+        for (Event event : entry.events()) {
+            if (event instanceof MarketEvent.Declined || event instanceof MarketEvent.Missed) {
+                markUnneeded(new Request(market, LoggedRequest.endedBy(event)), () -> true);
+            }
+        }
         if (!(entry.input() instanceof Input.Signed signed)) {
             return false;
         }
@@ -47,15 +72,39 @@ record MarketPayloads(IndexStore rows, BlobReferences references, RetentionTimes
 
     private void hold(ProcessId market, Draft entry, long request, BlobId blob, Identity signer) {
         long millis = entry.timestampMillis();
-        Optional<Long> promised = times.promisedAt(millis);
-        if (promised.isEmpty()) {
-            references.keep(blob);
-            return;
-        }
-        var payload = new Named(millis + promised.get(), market, entry.slot(), request, blob, millis);
+        // A payload from before this node kept records has none, and so stays (RETAIN-04).
+        long promised = times.promisedAt(millis).orElse(times.payloadMillis());
+        var payload = new Named(millis + promised, market, entry.slot(), request, blob, millis);
         references.hold(payload.holder(), blob);
         references.contributed(payload.holder(), blob, signer);
-        rows.put(PAYLOAD + payload.position(), request + "/" + blob + "/" + millis);
+        String value = request + "/" + blob + "/" + millis;
+        rows.put(PAYLOAD + payload.position(), value);
+        rows.put(payload.requestKey(), payload.position() + "/" + value);
+    }
+
+    private void markUnneeded(Request request, BooleanSupplier entitled) {
+        if (!of(request).isEmpty() && entitled.getAsBoolean()) {
+            rows.put(UNNEEDED + request.position(), "");
+        }
+    }
+
+    /** The next requests after a position whose payloads only a challenge can still need. */
+    List<Request> unneeded(String after, int limit) {
+        return rows.scan(UNNEEDED, after, limit).keySet().stream()
+                .map(key -> key.split("/", -1))
+                .map(fields -> new Request(ProcessId.parse(fields[0]), Long.parseLong(fields[1])))
+                .toList();
+    }
+
+    /** The request's input and answer, unless they are released or in the log. */
+    List<Named> of(Request request) {
+        return rows.scan(OF_REQUEST + request.position() + "/", "", 2).values().stream()
+                .map(MarketPayloads::parse)
+                .toList();
+    }
+
+    void finish(Request request) {
+        rows.remove(UNNEEDED + request.position());
     }
 
     /** The next payloads after a position whose promised retention time has passed. */
@@ -67,6 +116,7 @@ record MarketPayloads(IndexStore rows, BlobReferences references, RetentionTimes
     }
 
     void remove(Named payload) {
+        rows.remove(payload.requestKey());
         rows.remove(PAYLOAD + payload.position());
     }
 

@@ -1,6 +1,7 @@
 package computer.autonet.peer.blob;
 
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Identity;
 import computer.autonet.port.Blobs;
 import computer.autonet.port.storage.IndexStore;
 import computer.autonet.protocol.program.Image;
@@ -47,6 +48,11 @@ public final class BlobInventory implements Blobs {
     @Override
     public CompletionStage<BlobId> put(Flow.Publisher<byte[]> chunks) {
         return disk.put(chunks).thenApplyAsync(this::register, executor);
+    }
+
+    @Override
+    public CompletionStage<BlobId> putTemporary(Identity uploader, BlobId expected, Flow.Publisher<byte[]> chunks) {
+        return disk.putTemporary(uploader, expected, chunks).thenApplyAsync(this::register, executor);
     }
 
     /** Lists a blob that is on the disk. A failure does not fail its put, because the scrubber lists it later. */

@@ -29,7 +29,7 @@ sealed interface KeeperRequest {
     /** Whether the blob is on the disk of the node that is asked, and that node is not stopping. */
     record Held(boolean held) implements WireMessage {}
 
-    /** Add this encoded {@link UploadRecord} to yours; answered with {@link Merged}. Only nodes with retention send it. */
+    /** Add this encoded {@link UploadRecord} to yours; answered with {@link Merged}. */
     record Merge(String id, String uploads, ActorRef<Merged> replyTo) implements KeeperRequest, WireMessage {}
 
     /** The receiver's record after the merge. */

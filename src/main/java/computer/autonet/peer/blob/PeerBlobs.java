@@ -94,14 +94,13 @@ public final class PeerBlobs implements Blobs, PrunableBlobs {
      *
      * @param name of a member, for clients: where the others reach it is for its operator alone
      * @param isHost false for a gateway, whose disk may go with it
-     * @param ledger present if this node has a retention time
      */
     public PeerBlobs(
             ActorSystem<?> system,
             Blobs local,
             Function<Member, String> name,
             Predicate<Member> isHost,
-            Optional<UploadLedger> ledger) {
+            UploadLedger ledger) {
         this(system, local, name, isHost, ledger, SEARCH);
     }
 
@@ -110,7 +109,7 @@ public final class PeerBlobs implements Blobs, PrunableBlobs {
             Blobs local,
             Function<Member, String> name,
             Predicate<Member> isHost,
-            Optional<UploadLedger> ledger,
+            UploadLedger ledger,
             Duration search) {
         KryoSerializer.requireListed(system, KeeperRequest.class);
         this.system = system;
@@ -118,7 +117,7 @@ public final class PeerBlobs implements Blobs, PrunableBlobs {
         this.isHost = isHost;
         this.search = search;
         this.local = local;
-        this.uploads = new UploadExchange(system, local, ledger);
+        this.uploads = new UploadExchange(system, ledger);
         this.transfer = new Transfer(system, local, uploads);
         this.own = system.systemActorOf(
                 BlobKeeper.create(local, uploads, all -> this.keepers = Set.copyOf(all), () -> stopping),
@@ -244,9 +243,8 @@ public final class PeerBlobs implements Blobs, PrunableBlobs {
     private CompletionStage<BlobId> upload(
             Identity uploader, BlobId expected, Flow.Publisher<byte[]> chunks, boolean temporary) {
         return uploads.ledger()
-                .map(ledger ->
-                        ledger.uploading(expected, uploader, temporary).thenCompose(recorded -> local.put(chunks)))
-                .orElseGet(() -> local.put(chunks))
+                .uploading(expected, uploader, temporary)
+                .thenCompose(recorded -> local.put(chunks))
                 .thenCompose(this::secured);
     }
 
@@ -254,16 +252,13 @@ public final class PeerBlobs implements Blobs, PrunableBlobs {
     @Override
     public CompletionStage<BlobId> keep(Identity uploader, BlobId id) {
         return uploads.ledger()
-                .map(ledger -> ledger.uploading(id, uploader, false))
-                .orElseGet(() -> CompletableFuture.completedFuture(null))
+                .uploading(id, uploader, false)
                 .thenCompose(recorded -> hereOrFetched(id, () -> local.keep(uploader, id)))
                 .thenCompose(this::secured);
     }
 
     private CompletionStage<BlobId> permanent(BlobId id) {
-        return uploads.ledger()
-                .map(ledger -> ledger.merge(id, UploadRecord.PERMANENT).thenApply(recorded -> id))
-                .orElseGet(() -> CompletableFuture.completedFuture(id));
+        return uploads.merge(id, UploadRecord.PERMANENT).thenApply(recorded -> id);
     }
 
     /** On every member. Each must answer, because it may know of an upload that the others do not. */
@@ -459,7 +454,9 @@ public final class PeerBlobs implements Blobs, PrunableBlobs {
     }
 
     private static BlobException expired(BlobId id) {
-        return new BlobException(Reason.ABSENT, "blob " + id + " was deleted after the network's retention time");
+        return new BlobException(
+                Reason.ABSENT,
+                "blob " + id + " was deleted after the network's retention time, or as a delivered payload");
     }
 
     /** GATE-16: it names whom this node asked. */

@@ -68,7 +68,11 @@ final class Transfer {
         Flow.Publisher<byte[]> publisher = chunks.getSource()
                 .idleTimeout(SILENCE)
                 .runWith(JavaFlowSupport.Sink.asPublisher(AsPublisher.WITHOUT_FANOUT), system);
-        return local.put(publisher)
+        // BLOB-21: a payload's copy leaves the disk's whole reserve, as its upload did.
+        return known.temporary(id).stream()
+                .findFirst()
+                .map(upload -> local.putTemporary(upload.uploader(), id, publisher))
+                .orElseGet(() -> local.put(publisher))
                 .thenCompose(stored -> uploads.isPruned(id).thenApply(pruned -> !pruned && stored.equals(id)));
     }
 }

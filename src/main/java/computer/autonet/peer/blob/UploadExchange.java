@@ -3,11 +3,9 @@ package computer.autonet.peer.blob;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.port.BlobException;
-import computer.autonet.port.Blobs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -15,26 +13,20 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 
-/**
- * Makes upload records travel with the copies of a blob (RETAIN-05).
- *
- * @param ledger empty on a node without retention, which starts no exchange and calls all its blobs permanent
- */
-record UploadExchange(ActorSystem<?> system, Blobs local, Optional<UploadLedger> ledger) {
+/** Makes upload records travel with the copies of a blob (RETAIN-05). */
+record UploadExchange(ActorSystem<?> system, UploadLedger ledger) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** Adds another node's record to this node's, and returns the result. */
     CompletionStage<UploadRecord> merge(BlobId id, UploadRecord other) {
-        return ledger.map(own -> own.merge(id, other))
-                .orElseGet(() -> local.has(id).thenApply(here -> here ? UploadRecord.PERMANENT : UploadRecord.NONE));
+        return ledger.merge(id, other);
     }
 
     /** Leaves both nodes with the same record. Fails if the peer does not answer. */
     CompletionStage<UploadRecord> with(ActorRef<KeeperRequest> peer, BlobId id) {
-        return ledger.map(own -> own.read(id)
-                        .thenCompose(known -> ask(peer, id, known))
-                        .thenCompose(theirs -> own.merge(id, theirs)))
-                .orElseGet(() -> CompletableFuture.completedFuture(UploadRecord.NONE));
+        return ledger.read(id)
+                .thenCompose(known -> ask(peer, id, known))
+                .thenCompose(theirs -> ledger.merge(id, theirs));
     }
 
     /** The same before taking over a peer's copy. A slow answer must neither fail a read nor lose an upload, so the copy is then permanent. */
@@ -44,14 +36,12 @@ record UploadExchange(ActorSystem<?> system, Blobs local, Optional<UploadLedger>
 
     /** Also deletes the local file of a pruned blob. */
     CompletionStage<Boolean> isPruned(BlobId id) {
-        return ledger.map(own -> own.read(id).thenApply(UploadRecord::isPruned))
-                .orElseGet(() -> CompletableFuture.completedFuture(false));
+        return ledger.read(id).thenApply(UploadRecord::isPruned);
     }
 
-    /** A node without retention agrees, because the blobs that it has are permanent anyway. */
+    /** A node without retention agrees, because it keeps its own copies anyway. */
     CompletionStage<Boolean> hasExpiredHere(long createdMillis, long settledMillis) {
-        return ledger.map(own -> own.hasExpired(createdMillis, settledMillis))
-                .orElseGet(() -> CompletableFuture.completedFuture(true));
+        return ledger.hasExpired(createdMillis, settledMillis);
     }
 
     CompletionStage<Boolean> hasExpiredOn(Set<ActorRef<KeeperRequest>> nodes, long createdMillis, long settledMillis) {
@@ -72,7 +62,7 @@ record UploadExchange(ActorSystem<?> system, Blobs local, Optional<UploadLedger>
     /** Collects the peers' records, decides, and sends them the result. */
     CompletionStage<Boolean> prune(BlobId id, Map<Identity, Long> released, List<ActorRef<KeeperRequest>> peers) {
         return withAll(peers, id)
-                .thenCompose(collected -> ledger.orElseThrow().prune(id, released))
+                .thenCompose(collected -> ledger.prune(id, released))
                 .thenCompose(pruned -> pruned
                         ? withAll(peers, id).thenCompose(sent -> isPruned(id))
                         : CompletableFuture.completedFuture(false));

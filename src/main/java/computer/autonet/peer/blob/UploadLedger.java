@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +33,12 @@ public final class UploadLedger implements PrunableBlobs {
     private final InstantSource clock;
     private final Executor executor;
 
-    /** @param executor may block, and is not one of {@code local}'s threads */
+    private volatile Consumer<BlobId> onPruned = id -> {};
+
+    /**
+     * @param retention zero if only temporary uploads expire
+     * @param executor may block, and is not one of {@code local}'s threads
+     */
     public UploadLedger(IndexStore rows, Blobs local, Duration retention, InstantSource clock, Executor executor) {
         this.rows = rows;
         this.local = local;
@@ -41,9 +47,18 @@ public final class UploadLedger implements PrunableBlobs {
         this.executor = executor;
     }
 
+    /** Sets the listener for blobs whose files this ledger has deleted. */
+    public void onPruned(Consumer<BlobId> listener) {
+        onPruned = listener;
+    }
+
     /** Records an upload. Its bytes must be stored afterwards, so that no deletion can come between the two. */
     public CompletionStage<Void> uploading(BlobId id, Identity uploader, boolean temporary) {
-        return update(id, known -> known.uploaded(uploader, clock.millis(), temporary))
+        return update(
+                        id,
+                        known -> temporary || times.isSet()
+                                ? known.uploaded(uploader, clock.millis(), temporary)
+                                : UploadRecord.PERMANENT)
                 .thenAccept(recorded -> {});
     }
 
@@ -65,7 +80,10 @@ public final class UploadLedger implements PrunableBlobs {
 
     /** RETAIN-12: this node may have been away when a deletion was decided, and hosts of release 0.4 ask nobody. */
     CompletionStage<UploadRecord> merge(BlobId id, UploadRecord other) {
-        return update(id, known -> known.merge(other.prunedOnlyIf(uploaded -> isOver(uploaded, uploaded))));
+        return update(
+                id,
+                known -> known.merge(other.prunedOnlyIf(
+                        uploaded -> isOver(uploaded, uploaded) && clock.millis() - uploaded >= times.payloadMillis())));
     }
 
     /** Also finishes a deletion that was interrupted. */
@@ -90,9 +108,12 @@ public final class UploadLedger implements PrunableBlobs {
     private synchronized UploadRecord apply(BlobId id, UnaryOperator<UploadRecord> change) {
         UploadRecord before = rows.get(UPLOADS + id)
                 .map(UploadRecord::decode)
-                .orElseGet(
-                        () -> local.has(id).toCompletableFuture().join() ? UploadRecord.PERMANENT : UploadRecord.NONE);
-        UploadRecord after = change.apply(before);
+                .orElseGet(() -> isHere(id) ? UploadRecord.PERMANENT : UploadRecord.NONE);
+        UploadRecord changed = change.apply(before);
+        // RETAIN-01: this node keeps its copy of an ordinary upload, also if the node that took it has a retention
+        // time.
+        UploadRecord after =
+                !times.isSet() && changed.hasOrdinaryUpload() && isHere(id) ? UploadRecord.PERMANENT : changed;
         if (!after.equals(before)) {
             var queue = new TemporaryUploads(rows);
             List<TemporaryUploads.Upload> expiring = after.temporary(id);
@@ -105,7 +126,14 @@ public final class UploadLedger implements PrunableBlobs {
         }
         if (after.isPruned()) {
             local.delete(id).toCompletableFuture().join();
+            if (!before.isPruned()) {
+                onPruned.accept(id);
+            }
         }
         return after;
+    }
+
+    private boolean isHere(BlobId id) {
+        return local.has(id).toCompletableFuture().join();
     }
 }

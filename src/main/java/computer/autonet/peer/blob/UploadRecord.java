@@ -2,6 +2,7 @@ package computer.autonet.peer.blob;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
+import computer.autonet.port.storage.PrunableBlobs;
 import computer.autonet.port.storage.TemporaryUploads;
 import java.util.HashMap;
 import java.util.List;
@@ -25,14 +26,27 @@ record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
 
     private static final String PERMANENT_TEXT = "permanent";
 
-    /** It is {@code temporary} only if all uploads of its identity were, on every node. Release 0.4 drops that mark. */
-    record Stamp(long millis, boolean pruned, boolean temporary) {
+    /**
+     * An identity's latest upload.
+     *
+     * @param temporary only if all uploads of its identity were, on every node. Release 0.4 drops that mark.
+     * @param early whether it was pruned because nobody needs it, whatever its age (RETAIN-14)
+     */
+    record Stamp(long millis, boolean pruned, boolean temporary, boolean early) {
         Stamp later(Stamp other) {
             long latest = Math.max(millis, other.millis);
             return new Stamp(
                     latest,
                     (pruned && millis == latest) || (other.pruned && other.millis == latest),
-                    temporary && other.temporary);
+                    temporary && other.temporary,
+                    (early && millis == latest) || (other.early && other.millis == latest));
+        }
+
+        Stamp released(long untilMillis) {
+            boolean unneeded = untilMillis == PrunableBlobs.UNNEEDED;
+            return (unneeded ? temporary : millis <= untilMillis)
+                    ? new Stamp(millis, true, temporary, early || unneeded)
+                    : this;
         }
     }
 
@@ -42,6 +56,10 @@ record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
 
     boolean isPruned() {
         return !uploads.isEmpty() && uploads.values().stream().allMatch(Stamp::pruned);
+    }
+
+    boolean hasOrdinaryUpload() {
+        return !uploads.values().stream().allMatch(Stamp::temporary);
     }
 
     UploadRecord merge(UploadRecord other) {
@@ -54,7 +72,7 @@ record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
     UploadRecord uploaded(Identity uploader, long nowMillis, boolean temporary) {
         Stamp previous = uploads.get(uploader);
         long millis = previous == null ? nowMillis : Math.max(nowMillis, previous.millis() + 1);
-        return merge(new UploadRecord(false, Map.of(uploader, new Stamp(millis, false, temporary))));
+        return merge(new UploadRecord(false, Map.of(uploader, new Stamp(millis, false, temporary, false))));
     }
 
     /** The temporary uploads that are not pruned yet. */
@@ -69,18 +87,19 @@ record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
     /** The pruned record if these times cover every upload, and otherwise this one. */
     UploadRecord release(Map<Identity, Long> released) {
         Map<Identity, Stamp> all = new HashMap<>(uploads);
-        all.replaceAll((uploader, stamp) -> stamp.millis() <= released.getOrDefault(uploader, Long.MIN_VALUE)
-                ? new Stamp(stamp.millis(), true, stamp.temporary())
-                : stamp);
+        all.replaceAll((uploader, stamp) -> stamp.released(released.getOrDefault(uploader, Long.MIN_VALUE)));
         var result = new UploadRecord(permanent, all);
         return result.isPruned() ? result : this;
     }
 
-    /** Takes back the deletion of each upload whose time does not pass the test. */
+    /** Takes back the deletion of each upload whose time does not pass the test, unless it is an early one. */
     UploadRecord prunedOnlyIf(LongPredicate expired) {
         Map<Identity, Stamp> all = new HashMap<>(uploads);
-        all.replaceAll((uploader, stamp) ->
-                new Stamp(stamp.millis(), stamp.pruned() && expired.test(stamp.millis()), stamp.temporary()));
+        all.replaceAll((uploader, stamp) -> new Stamp(
+                stamp.millis(),
+                stamp.pruned() && (stamp.early() || expired.test(stamp.millis())),
+                stamp.temporary(),
+                stamp.early()));
         return new UploadRecord(permanent, all);
     }
 
@@ -91,7 +110,9 @@ record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
                 : uploads.entrySet().stream()
                         .map(upload -> upload.getKey() + " " + upload.getValue().millis() + " "
                                 + upload.getValue().pruned()
-                                + (upload.getValue().temporary() ? " temporary" : ""))
+                                + (upload.getValue().temporary()
+                                        ? " temporary" + (upload.getValue().early() ? " early" : "")
+                                        : ""))
                         .collect(Collectors.joining("\n"));
     }
 
@@ -107,6 +128,7 @@ record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
                                         words -> new Stamp(
                                                 Long.parseLong(words[1]),
                                                 Boolean.parseBoolean(words[2]),
-                                                words.length > 3))));
+                                                words.length > 3,
+                                                words.length > 4))));
     }
 }

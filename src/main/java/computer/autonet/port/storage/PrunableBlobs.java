@@ -7,6 +7,9 @@ import java.util.concurrent.CompletionStage;
 
 /** Whole blobs that can be deleted once no uploader needs them. */
 public interface PrunableBlobs {
+    /** As a time for {@link #prune}: releases a temporary upload before its retention time, and no other upload (RETAIN-14). */
+    long UNNEEDED = Long.MAX_VALUE;
+
     /** Whether such a project has expired on every node, by that node's retention time and clock (RETAIN-12). Fails if one does not answer. */
     CompletionStage<Boolean> hasExpired(long createdMillis, long settledMillis);
 

@@ -8,4 +8,9 @@ import java.util.concurrent.CompletionStage;
 public interface Quotas {
     /** Counts these bytes for the account of a claim, or fails with a {@link BlobException} if it may not have so many now. */
     CompletionStage<Void> take(Claim claim, long bytes);
+
+    /** The same for the temporary upload of a whole blob, which may have a quota of its own (BLOB-22). */
+    default CompletionStage<Void> takeTemporary(Claim claim) {
+        return take(claim, claim.size());
+    }
 }

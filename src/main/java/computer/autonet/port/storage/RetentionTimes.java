@@ -12,8 +12,24 @@ public record RetentionTimes(IndexStore rows, Duration current) {
     /** TIME, with the retention time that was set then. */
     private static final String SETTING = "setting/";
 
-    /** Records the current setting, if it has changed. */
+    /** How long a node without a retention time keeps a temporary upload (RETAIN-13). */
+    private static final Duration DEFAULT_FOR_PAYLOADS = Duration.ofDays(30);
+
+    /** Whether projects expire. Payloads always do. */
+    public boolean isSet() {
+        return !current.isZero();
+    }
+
+    /** The current time for payloads and other temporary uploads, in milliseconds. */
+    public long payloadMillis() {
+        return (isSet() ? current : DEFAULT_FOR_PAYLOADS).toMillis();
+    }
+
+    /** Records the current setting, if there is one and it has changed. */
     public void begin(long nowMillis) {
+        if (!isSet()) {
+            return;
+        }
         NavigableMap<String, String> settings = settings();
         String value = Long.toString(current.toMillis());
         if (settings.isEmpty() || !settings.lastEntry().getValue().equals(value)) {

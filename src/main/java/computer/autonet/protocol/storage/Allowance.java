@@ -33,6 +33,11 @@ public record Allowance(long takenBytes, long atMillis) {
         return Math.min(perDay, perDay - takenBytes + back);
     }
 
+    /** After some of what was taken has been deleted. */
+    public Allowance returning(long bytes) {
+        return new Allowance(Math.max(0, takenBytes - bytes), atMillis);
+    }
+
     /** After so much more was taken; nothing if that is too much. */
     public Optional<Allowance> take(long bytes, long perDay, long nowMillis) {
         long left = left(perDay, nowMillis);

@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.slf4j.Logger;
@@ -32,6 +31,9 @@ final class BlobCatalog implements AutoCloseable {
     private static final String FOLDER = "blob-index";
     private static final String RETENTION = "retention";
 
+    /** Marks records that were kept without a retention time, and so promise no project's deletion. */
+    private static final String PAYLOADS_ONLY = "payloads-only";
+
     private final Duration retention;
     private final RocksIndex inventoryRows;
     private final RocksIndex retentionRows;
@@ -42,22 +44,24 @@ final class BlobCatalog implements AutoCloseable {
 
     private final ExecutorService ledgerThread = Executors.newSingleThreadExecutor(DaemonThreads.named("blob-ledger"));
     private final BlobInventory inventory;
-    private final Optional<UploadLedger> ledger;
+    private final UploadLedger ledger;
 
     BlobCatalog(Config config, Path data, Blobs disk) throws IOException {
         Path folder = data.resolve(FOLDER);
         this.retention = RetentionTime.of(config);
-        boolean prunes = retention.toMillis() > 0;
-        if (!prunes) {
+        Path mark = folder.resolve(RETENTION).resolve(PAYLOADS_ONLY);
+        if (!retention.isZero()) {
+            if (Files.deleteIfExists(mark)) {
+                WholeFile.sync(folder.resolve(RETENTION));
+            }
+        } else if (Files.notExists(mark)) {
             discardRetention(data);
+            Files.createDirectories(mark);
         }
         this.inventoryRows = new RocksIndex(folder.resolve("inventory"));
         this.retentionRows = new RocksIndex(folder.resolve(RETENTION));
         this.inventory = new BlobInventory(disk, inventoryRows, inventoryThread);
-        this.ledger = prunes
-                ? Optional.of(
-                        new UploadLedger(retentionRows, inventory, retention, InstantSource.system(), ledgerThread))
-                : Optional.empty();
+        this.ledger = new UploadLedger(retentionRows, inventory, retention, InstantSource.system(), ledgerThread);
     }
 
     /** RETAIN-01: for records that would miss uploads, or be ahead of a restored journal. Renaming first means that a kill leaves no partial index. */
@@ -80,18 +84,17 @@ final class BlobCatalog implements AutoCloseable {
         return inventory;
     }
 
-    /** Empty without retention. */
-    Optional<UploadLedger> ledger() {
+    UploadLedger ledger() {
         return ledger;
     }
 
     /** For a gateway, which runs no pruner but must remember what it has promised (RETAIN-12). */
     void recordRetention(long nowMillis) {
-        ledger.ifPresent(present -> new RetentionTimes(retentionRows, retention).begin(nowMillis));
+        new RetentionTimes(retentionRows, retention).begin(nowMillis);
     }
 
-    Optional<BlobPruner> pruner(NetworkClient client, PrunableBlobs blobs) {
-        return ledger.map(present -> new BlobPruner(client, retentionRows, blobs, retention));
+    BlobPruner pruner(NetworkClient client, PrunableBlobs blobs) {
+        return new BlobPruner(client, retentionRows, blobs, retention);
     }
 
     @Override

@@ -26,11 +26,14 @@ final class BlobMaintenance implements BlobScrubber.Listener, AutoCloseable {
     /** At the default interval, a year's three million checkpoint batches are read in five days. */
     private static final int SLICE = 4_096;
 
+    /** A fast job's payloads fill a disk in minutes, so they are swept at least this often. */
+    private static final Duration PAYLOAD_INTERVAL = Duration.ofMinutes(1);
+
     private final Config config;
     private final NodeStorage storage;
     private final Metrics metrics;
     private final ScheduledExecutorService threads =
-            Executors.newScheduledThreadPool(2, DaemonThreads.named("autonet-blob-maintenance"));
+            Executors.newScheduledThreadPool(3, DaemonThreads.named("autonet-blob-maintenance"));
     private volatile double lost = Double.NaN;
     private volatile boolean pruningFails;
 
@@ -59,12 +62,19 @@ final class BlobMaintenance implements BlobScrubber.Listener, AutoCloseable {
                 () -> pruningFails ? 1 : 0);
         var scrubber =
                 new BlobScrubber(storage.catalog().inventory(), storage.blobs(), storage.replicated()::isPruned, this);
-        repeat("scrubbing", fresh, () -> scrub(scrubber));
+        Duration interval = config.getDuration("autonet.overlay.sweep-every");
+        repeat("scrubbing", interval, fresh, () -> scrub(scrubber));
         try {
             if (config.getBoolean("autonet.cluster.hosts")) {
-                storage.catalog()
-                        .pruner(client, storage.replicated())
-                        .ifPresent(pruner -> repeat("pruning", fresh, () -> prune(pruner)));
+                BlobPruner pruner = storage.catalog().pruner(client, storage.replicated());
+                repeat("pruning", interval, fresh, () -> prune(pruner));
+                if (interval.compareTo(PAYLOAD_INTERVAL) > 0) {
+                    repeat("pruning", PAYLOAD_INTERVAL, fresh, () -> {
+                        if (pruner.hasPayloads()) {
+                            prune(pruner);
+                        }
+                    });
+                }
             } else {
                 storage.catalog().recordRetention(client.timer().millis());
             }
@@ -73,8 +83,7 @@ final class BlobMaintenance implements BlobScrubber.Listener, AutoCloseable {
         }
     }
 
-    private void repeat(String name, BooleanSupplier fresh, Runnable task) {
-        Duration interval = config.getDuration("autonet.overlay.sweep-every");
+    private void repeat(String name, Duration interval, BooleanSupplier fresh, Runnable task) {
         PeriodicTasks.repeat(
                 threads,
                 interval,

@@ -26,6 +26,7 @@ import computer.autonet.peer.storage.PeerStorage;
 import computer.autonet.port.Accounts;
 import computer.autonet.port.Blobs;
 import computer.autonet.port.storage.BlobAccess;
+import computer.autonet.port.storage.DiskReserve;
 import computer.autonet.port.storage.Quotas;
 import computer.autonet.port.storage.ShardFiles;
 import computer.autonet.port.storage.Storage;
@@ -89,7 +90,13 @@ final class NodeStorage implements AutoCloseable {
     }
 
     static NodeStorage open(Config config, Path data, Ed25519Key key, ActorSystem<?> system) throws IOException {
-        return new NodeStorage(config, data, key, system, disk(config, data), shardFolder(data));
+        DiskBlobs own =
+                disk(config, data, config.getBytes("autonet.blobs.max-size"), reserve(config, data.resolve("blobs")));
+        return new NodeStorage(config, data, key, system, own, shardFolder(data));
+    }
+
+    private static DiskReserve reserve(Config config, Path folder) {
+        return DiskReserve.of(folder, config.getBytes("autonet.blobs.reserve"));
     }
 
     private static ShardFolder shardFolder(Path data) throws IOException {
@@ -111,7 +118,11 @@ final class NodeStorage implements AutoCloseable {
     }
 
     static DiskBlobs disk(Config config, Path data, long maxBytes) throws IOException {
-        return DiskBlobs.open(data.resolve("blobs"), maxBytes, config.getInt("autonet.blobs.threads"));
+        return disk(config, data, maxBytes, DiskReserve.NONE);
+    }
+
+    private static DiskBlobs disk(Config config, Path data, long maxBytes, DiskReserve reserve) throws IOException {
+        return DiskBlobs.open(data.resolve("blobs"), maxBytes, config.getInt("autonet.blobs.threads"), reserve);
     }
 
     /** The node's own key. */
@@ -133,7 +144,7 @@ final class NodeStorage implements AutoCloseable {
     record Joined(Overlay overlay, BlobAccess access, PeerStorage shards) {}
 
     /** What any node has of the overlay, be it of the cluster or not. */
-    record Part(Overlay overlay, PeerStorage peer, Quotas quotas) {
+    record Part(Overlay overlay, PeerStorage peer, AccountQuotas quotas) {
         /** @param beacon that gives a node outside of the cluster its place */
         static Part start(
                 Config config,
@@ -156,11 +167,15 @@ final class NodeStorage implements AutoCloseable {
                     PeerAdmission.staked(accounts, network, clock),
                     clock,
                     config.getDuration("autonet.overlay.probe-every"));
-            var quotas = new AccountQuotas(accounts, clock, config.getBytes("autonet.blobs.per-atn"));
+            var quotas = new AccountQuotas(
+                    accounts,
+                    clock,
+                    config.getBytes("autonet.blobs.per-atn"),
+                    config.getBytes("autonet.blobs.payloads-per-atn"));
             var offer = new PeerStorage.Offer(
                     shards,
                     shardRecords(data),
-                    quotas,
+                    reserve(config, data).before(quotas),
                     config.getBytes("autonet.overlay.capacity"),
                     amount(config, "autonet.overlay.least-pay"),
                     config.getBytes("autonet.overlay.scrub-rate"),
@@ -197,7 +212,9 @@ final class NodeStorage implements AutoCloseable {
         blobs = all;
         Duration sweep = config.getDuration("autonet.overlay.sweep-every");
         system.scheduler().scheduleWithFixedDelay(sweep, sweep, all::sweepCache, system.executionContext());
-        return new Joined(part.overlay(), new BlobAccess(all, storage, part.overlay(), part.quotas()), part.peer());
+        catalog.ledger().onPruned(part.quotas()::deleted);
+        Quotas quotas = reserve(config, data.resolve("blobs")).before(part.quotas());
+        return new Joined(part.overlay(), new BlobAccess(all, storage, part.overlay(), quotas), part.peer());
     }
 
     /** A setting in ATN. */

@@ -10,6 +10,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.port.BlobException;
+import computer.autonet.port.storage.PrunableBlobs;
 import computer.autonet.testkit.MemoryIndex;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TestSystems;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -58,6 +60,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes with a disk each. */
 class PeerBlobsTest {
+    /** A time after every upload. */
+    private static final long LATER = Long.MAX_VALUE / 2;
+
     @TempDir
     Path directory;
 
@@ -115,16 +120,11 @@ class PeerBlobsTest {
             ledger = new UploadLedger(
                     new MemoryIndex(),
                     disk,
-                    Duration.ZERO,
+                    Duration.ofNanos(prunes ? 1 : 0),
                     () -> InstantSource.system().instant().plus(clockAhead),
                     system.dispatchers().lookup(DispatcherSelector.blocking()));
             blobs = new PeerBlobs(
-                    system,
-                    disk,
-                    PeerBlobsTest::name,
-                    member -> !gateways.contains(member.address()),
-                    prunes ? Optional.of(ledger) : Optional.empty(),
-                    search);
+                    system, disk, PeerBlobsTest::name, member -> !gateways.contains(member.address()), ledger, search);
         }
 
         static Config config() {
@@ -401,7 +401,13 @@ class PeerBlobsTest {
         var system = TestSystems.typed(Behaviors.<Void>empty(), "autonet", Node.config());
         try (var disk = DiskBlobs.open(directory.resolve("one"), 1 << 22, 2)) {
             var blobs = new PeerBlobs(
-                    system, disk, PeerBlobsTest::name, member -> true, Optional.empty(), Duration.ofSeconds(1));
+                    system,
+                    disk,
+                    PeerBlobsTest::name,
+                    member -> true,
+                    new UploadLedger(
+                            new MemoryIndex(), disk, Duration.ZERO, InstantSource.system(), ForkJoinPool.commonPool()),
+                    Duration.ofSeconds(1));
             assertThatThrownBy(() -> await(blobs.put(new ByteArrayInputStream(content(1, 1_000)))))
                     .cause()
                     .isInstanceOfSatisfying(
@@ -462,7 +468,7 @@ class PeerBlobsTest {
     @Test
     void retain05UploadsAndDeletionsReachEveryCopy() throws Exception {
         var alice = new Identity(Hash.digest("alice"));
-        Map<Identity, Long> released = Map.of(alice, Long.MAX_VALUE);
+        Map<Identity, Long> released = Map.of(alice, LATER);
         Duration search = Duration.ofSeconds(20);
         try (var one = new Node(directory.resolve("one"), search, true);
                 var two = new Node(directory.resolve("two"), search, true, one.system)) {
@@ -478,7 +484,7 @@ class PeerBlobsTest {
             var carol = new Identity(Hash.digest("carol"));
             BlobId claimed = await(two.blobs.keep(carol, upload(one, alice, 5)));
             assertThat(await(one.blobs.prune(claimed, released))).isFalse();
-            assertThat(await(one.blobs.prune(claimed, Map.of(alice, Long.MAX_VALUE, carol, Long.MAX_VALUE))))
+            assertThat(await(one.blobs.prune(claimed, Map.of(alice, LATER, carol, LATER))))
                     .isTrue();
             assertThatThrownBy(() -> await(two.blobs.keep(carol, claimed))).hasMessageContaining("is not stored whole");
 
@@ -499,6 +505,28 @@ class PeerBlobsTest {
                         .as("a node without retention has it")
                         .isFalse();
             }
+        }
+    }
+
+    @Test
+    void retain14ByDefaultAnUnneededPayloadLeavesEveryDiskAndOtherBlobsStay() throws Exception {
+        var alice = new Identity(Hash.digest("alice"));
+        try (var one = new Node(directory.resolve("one"));
+                var two = new Node(directory.resolve("two"), one.system)) {
+            awaitPeers(1, one, two);
+            BlobId ordinary = upload(one, alice, 1);
+            byte[] content = content(2, 1_000);
+            BlobId payload = await(one.blobs.putTemporary(
+                    alice,
+                    BlobId.of(content),
+                    Source.single(content)
+                            .runWith(JavaFlowSupport.Sink.asPublisher(AsPublisher.WITHOUT_FANOUT), one.system)));
+            assertThat(held(two)).containsExactlyInAnyOrder(ordinary, payload);
+
+            Map<Identity, Long> released = Map.of(alice, PrunableBlobs.UNNEEDED);
+            assertThat(await(two.blobs.prune(ordinary, released))).isFalse();
+            assertThat(await(two.blobs.prune(payload, released))).isTrue();
+            assertThat(List.of(held(one), held(two))).containsOnly(List.of(ordinary));
         }
     }
 

@@ -6,6 +6,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.engine.work.Town;
+import computer.autonet.port.storage.PrunableBlobs;
 import computer.autonet.port.storage.RetentionTimes;
 import computer.autonet.port.storage.TemporaryUploads;
 import computer.autonet.testkit.HeldBlobs;
@@ -13,8 +14,12 @@ import computer.autonet.testkit.MemoryIndex;
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UploadLedgerTest {
     private static final Identity ALICE = new Identity(Hash.digest("alice"));
@@ -54,7 +59,7 @@ class UploadLedgerTest {
     void retain04ABlobOfUnknownOriginCannotBeAdoptedByUploadingItAgain() {
         store();
         upload(BOB);
-        assertThat(survives(Map.of(BOB, Long.MAX_VALUE))).isTrue();
+        assertThat(survives(Map.of(BOB, 1_000L))).isTrue();
     }
 
     @Test
@@ -107,6 +112,41 @@ class UploadLedgerTest {
         assertThat(Town.get(ledger.hasExpired(9, 40))).isTrue();
         assertThat(Town.get(ledger.hasExpired(10, 71))).isFalse();
         assertThat(Town.get(ledger.hasExpired(10, 70))).isTrue();
+    }
+
+    @Test
+    void retain14OnlyATemporaryUploadIsReleasedEarly() {
+        upload(ALICE);
+        assertThat(survives(Map.of(ALICE, PrunableBlobs.UNNEEDED))).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void retain14ByDefaultAPeersDeletionWaitsThirtyDaysUnlessNobodyNeedsThePayload(boolean unneeded) {
+        var byDefault = new UploadLedger(rows, disk, Duration.ZERO, () -> Instant.ofEpochMilli(now), Runnable::run);
+        List<BlobId> reported = new ArrayList<>();
+        byDefault.onPruned(reported::add);
+        Town.get(byDefault.uploading(ID, ALICE, true));
+        store();
+        var deletion = UploadRecord.decode(Town.get(byDefault.read(ID))
+                .release(Map.of(ALICE, unneeded ? PrunableBlobs.UNNEEDED : 100L))
+                .encode());
+        now += Duration.ofDays(30).toMillis() - 1;
+        Town.get(byDefault.merge(ID, deletion));
+        assertThat(Town.get(disk.has(ID))).isEqualTo(!unneeded);
+        now++;
+        Town.get(byDefault.merge(ID, deletion));
+        assertThat(Town.get(disk.has(ID))).isFalse();
+        assertThat(reported).containsOnly(ID);
+    }
+
+    @Test
+    void retain01ByDefaultAPayloadFromBeforeTheRecordsStays() {
+        store();
+        var byDefault = new UploadLedger(rows, disk, Duration.ZERO, () -> Instant.ofEpochMilli(now), Runnable::run);
+        assertThat(Town.get(byDefault.prune(ID, Map.of(ALICE, PrunableBlobs.UNNEEDED))))
+                .isFalse();
+        assertThat(Town.get(disk.has(ID))).isTrue();
     }
 
     @Test
