@@ -4,9 +4,15 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.court.PrivateEvidence;
 import computer.autonet.client.encryption.Readers;
 import computer.autonet.client.encryption.SealedContent;
+import computer.autonet.client.market.JuryDisclosure;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.court.Docket;
+import computer.autonet.protocol.court.ReferredChallenge;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.trial.TrialCommand;
@@ -78,10 +84,33 @@ record PrivateTrial(Session session, SigningKey key, ProcessId id, TrialState.Op
                     "none of the jurors has a registered encryption key",
                     "let them run " + Program.called() + " key register --use encryption --as NAME");
         }
+        Optional<ReferredChallenge> challenge = !state.evidence().isEmpty()
+                ? Optional.empty()
+                : session.await(session.client()
+                                .at(Freshness.NEXT)
+                                .state(state.matter().court(), CourtState.Founded.class))
+                        .map(court -> court.trials().get(state.matter().number()))
+                        .flatMap(Docket::challenge);
+        if (challenge.isPresent()) {
+            return discloseAnswer(challenge.get().subject(), jurors.size());
+        }
         byte[] keys = evidence().keysFor(readers);
         BlobId blob = session.await(session.client().putBlob(key, keys));
         return Reports.applied(session.submit(key, id, new TrialCommand.Disclose(blob)))
                 .with("jurors who can read it", readers.size() + " of " + jurors.size());
+    }
+
+    /** MARKET-37: the challenge of an answer has no exhibits, and its evidence follows from a party's key. */
+    private Report discloseAnswer(ProcessId market, int seats) {
+        var disclosure = new JuryDisclosure(new MarketClient(session.client(), market), key, id);
+        var unused = disclosure.step();
+        if (disclosure.readers() == 0) {
+            throw CliException.users(
+                    "WRONG_PHASE",
+                    "the jurors take no evidence now",
+                    "run it in the first half of the commit phase, or challenge the answer again after this trial");
+        }
+        return new Report().with("trial", id).with("jurors who can read it", disclosure.readers() + " of " + seats);
     }
 
     private PrivateEvidence evidence() {

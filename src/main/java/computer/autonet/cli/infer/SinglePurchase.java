@@ -13,7 +13,7 @@ import computer.autonet.client.RefusedException;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.PaidAnswer;
-import computer.autonet.engine.challenge.ChallengeFiler;
+import computer.autonet.engine.market.AnswerChallenges;
 import computer.autonet.engine.market.AnswerExaminer;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.ml.inference.MarketJson;
@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /** Buys and prints the one answer of {@code infer --prompt} or {@code --request}. With {@code onlyText}, people see just the reply. */
@@ -101,11 +102,9 @@ record SinglePurchase(BatchPurchase purchase, JobModel model, OutputOptions outp
         }
         purchase.markFalse(answer.provider());
         String remedy;
-        try {
+        try (var challenges = new AnswerChallenges(market, key, output::progress)) {
             remedy = "it is challenged in "
-                    + new ChallengeFiler(market.client(), key)
-                            .file(terms.court(), market.id(), challenge)
-                            .trial() + "; follow it with jury show";
+                    + challenges.file(challenge, OptionalInt.of(0)).trial() + "; follow it with jury show";
         } catch (RefusedException e) {
             remedy = "its challenge was refused (" + e.getMessage() + ")";
         }

@@ -79,6 +79,21 @@ public final class PrivateEvidence {
                                                 opened(SealedContent.with(own), parties, rings, exhibits))));
     }
 
+    /** The disclosures that a juror of the present panel can open. In a challenge they are the evidence itself (MARKET-35). */
+    public static CompletionStage<List<Bytes>> disclosed(
+            NetworkClient client, SigningKey juror, TrialState.Opened trial, long most) {
+        List<BlobId> blobs = trial.disclosures().stream().map(Disclosure::keys).toList();
+        long frame = SealedContent.frame(trial.panel().seats().size());
+        return Readers.own(client, juror)
+                .thenCombine(
+                        fetch(client, blobs, most + frame, number -> true),
+                        (own, found) -> found.stream()
+                                .flatMap(Optional::stream)
+                                .flatMap(blob -> open(blob, SealedContent.with(own)).stream())
+                                .map(Bytes::of)
+                                .toList());
+    }
+
     private static CompletionStage<List<Optional<byte[]>>> fetch(
             NetworkClient client, List<BlobId> blobs, long most, IntPredicate wanted) {
         return Readers.all(IntStream.range(0, blobs.size())

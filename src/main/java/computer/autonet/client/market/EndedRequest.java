@@ -50,7 +50,11 @@ record EndedRequest(MarketRequest request, Draft entry, Event outcome) {
         }
         Amount cost = request.price().share(answer.units(), 1);
         var challenge = new MarketCommand.ChallengeAnswer(
-                answer.request(), answer.slot(), Bytes.of(secret.salt().toArray()), Optional.empty());
+                answer.request(),
+                answer.slot(),
+                Bytes.of(secret.salt().toArray()),
+                MarketCommand.ChallengeAnswer.WHOLE,
+                Optional.empty());
         long until = client.timer().millis() + Math.min(MAX_WAIT_MILLIS, windowMillis / 10);
         return fetch(client, MarketPayload.of(answer), until)
                 .thenApply(found -> found.flatMap(encrypted -> secret.open(RequestSecret.Part.OUTPUT, encrypted))

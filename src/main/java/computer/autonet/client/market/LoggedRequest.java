@@ -4,6 +4,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.RefusedException;
+import computer.autonet.protocol.crypto.HybridKey;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketCommand;
@@ -59,7 +60,7 @@ public record LoggedRequest(
         return event instanceof MarketEvent.Missed missed ? missed.request() : -1;
     }
 
-    /** Prepares a challenge of its answer. The secret follows from the key that asked, so buyers store nothing. */
+    /** Prepares a challenge of its answer that publishes the salt. The secret follows from the key that asked, so buyers store nothing. */
     public MarketCommand.ChallengeAnswer challenge(MarketClient market, SigningKey key) {
         Bytes salt = salt(market, key);
         Draft outcome = lastEntry(market);
@@ -67,7 +68,8 @@ public record LoggedRequest(
             throw new RefusedException(
                     Code.WRONG_PHASE.name(), "request " + number + " was not answered", "nothing was charged for it");
         }
-        return new MarketCommand.ChallengeAnswer(number, outcome.slot(), salt, Optional.empty());
+        return new MarketCommand.ChallengeAnswer(
+                number, outcome.slot(), salt, MarketCommand.ChallengeAnswer.WHOLE, Optional.empty());
     }
 
     /** Waits for the outcome of an encrypted request of this key. Empty if it was declined or missed, which costs nothing. */
@@ -81,7 +83,7 @@ public record LoggedRequest(
 
     /** Waits for what {@link MarketBuyer#send} returned, or would have returned, for this request. */
     public RequestOutcome outcome(MarketClient market, SigningKey key) {
-        var secret = new RequestSecret(Salt.of(salt(market, key).toArray()));
+        RequestSecret secret = secret(market, key);
         Draft last = lastEntry(market);
         Event end = last.events().stream()
                 .filter(event -> endedBy(event) == number)
@@ -97,6 +99,18 @@ public record LoggedRequest(
                         .flatMap(encrypted -> secret.open(RequestSecret.Part.INPUT, encrypted))
                 : Optional.empty();
         return market.await(new EndedRequest(state, last, end).open(market.client(), terms, secret, sent, leftMillis));
+    }
+
+    /** The secret of an encrypted request, from the key that asked or from the provider's. */
+    public RequestSecret secret(MarketClient market, SigningKey key) {
+        return ask.filter(sent -> sent.provider().equals(key.identity().address()))
+                .map(sent -> RequestSecret.of(providerKey(key, market.id()).decapsulate(sent.envelope()), sent.tab()))
+                .orElseGet(() -> new RequestSecret(Salt.of(salt(market, key).toArray())));
+    }
+
+    /** The key to which buyers encrypt for this provider. */
+    public static HybridKey providerKey(SigningKey provider, ProcessId market) {
+        return HybridKey.ofSeed(provider.salt(market, 0, "market-provider").toArray());
     }
 
     /** The input, in the log or in a blob. */

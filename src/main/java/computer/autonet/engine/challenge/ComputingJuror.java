@@ -1,12 +1,16 @@
 package computer.autonet.engine.challenge;
 
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Risk;
 import computer.autonet.client.Verification;
+import computer.autonet.client.court.PrivateEvidence;
 import computer.autonet.client.court.TrialProofs;
+import computer.autonet.client.encryption.Readers;
 import computer.autonet.engine.stake.JurorPosition;
 import computer.autonet.engine.stake.RenewalListener;
 import computer.autonet.engine.stake.StakeRenewal;
@@ -15,6 +19,8 @@ import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.Docket;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.market.MarketRules;
+import computer.autonet.protocol.trial.Disclosure;
 import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.Panel;
 import computer.autonet.protocol.trial.TrialCommand;
@@ -32,16 +38,24 @@ import java.util.function.Consumer;
 public final class ComputingJuror {
     private static final long MAX_RETRY_MILLIS = 60_000;
 
-    /** An examination, and when to repeat it if it is provisional. */
-    private record Examined(Examination result, long retryMillis) {}
+    /** A party can disclose megabytes that prove nothing, so unchanged disclosures are read only this often. */
+    private static final long REREAD_MILLIS = 10_000;
+
+    /** A row's input and output can each fill a payload. */
+    private static final long MAX_EVIDENCE_BYTES = 2L * MarketRules.MAX_BLOB_BYTES;
+
+    /** An examination, and when to repeat it if it is provisional or lacks evidence. */
+    private record Examined(Examination result, long retryMillis, List<Disclosure> disclosures) {}
 
     private final NetworkClient client;
+    private final NetworkClient verifying;
     private final SigningKey key;
     private final ProcessId court;
     private final List<ChallengeExaminer> examiners;
     private final Consumer<String> log;
     private final StakeRenewal renewal;
     private final Map<ProcessId, Examined> examined = new HashMap<>();
+    private boolean registered;
 
     public ComputingJuror(
             NetworkClient client,
@@ -50,11 +64,23 @@ public final class ComputingJuror {
             List<ChallengeExaminer> examiners,
             Consumer<String> log) {
         this.client = client.live().accept(Risk.ROUND_PHASE);
+        this.verifying = client;
         this.key = key;
         this.court = court;
         this.examiners = List.copyOf(examiners);
         this.log = log;
         this.renewal = new StakeRenewal(client, key, RenewalListener.printing(log), () -> {});
+    }
+
+    /** Registers an encryption key if this juror has none. Private evidence needs one, so a drawn juror does this at the latest. */
+    public void registerKey() {
+        if (!registered) {
+            ProcessId account =
+                    await(client.network()).owned(Kind.ACCOUNT, key.identity().address());
+            await(Readers.missing(verifying, key))
+                    .ifPresent(registration -> await(client.submit(key, account, registration)));
+            registered = true;
+        }
     }
 
     /** Does what is due now. It blocks while it computes. */
@@ -82,6 +108,9 @@ public final class ComputingJuror {
     private boolean attend(Docket docket, boolean mayCompute) {
         TrialState.Opened trial =
                 await(client.state(docket.trial(), TrialState.Opened.class)).orElseThrow();
+        if (docket.confidential() && docket.challenge().isPresent()) {
+            registerKey();
+        }
         Optional<JurySeat> seat =
                 trial.panels().isEmpty() ? Optional.empty() : trial.panel().seat(key.identity());
         if (seat.isEmpty()
@@ -101,17 +130,21 @@ public final class ComputingJuror {
     private boolean vote(Docket docket, TrialState.Opened trial) {
         Examined before = examined.get(docket.trial());
         boolean repeats = before != null && before.result().provisional();
-        if (before != null && repeats && client.timer().millis() < before.retryMillis()) {
+        boolean lacked = before != null && before.result().equals(Examination.NO_EVIDENCE);
+        if (before != null
+                && (repeats || (lacked && before.disclosures().equals(trial.disclosures())))
+                && client.timer().millis() < before.retryMillis()) {
             return false;
         }
-        Examination result = before == null || repeats ? examine(docket, timeFor(trial)) : before.result();
-        examined.put(
-                docket.trial(),
-                new Examined(
-                        result,
-                        client.timer().millis()
-                                + Math.min(
-                                        MAX_RETRY_MILLIS, trial.matter().terms().sealMillis() / 4)));
+        boolean mayFollow = await(client.network()).nowMillis() < trial.disclosedMillis();
+        Examination result = before == null || repeats || lacked ? examine(docket, trial) : before.result();
+        boolean waits = result.equals(Examination.NO_EVIDENCE) && mayFollow;
+        long pause = Math.min(
+                waits ? REREAD_MILLIS : MAX_RETRY_MILLIS, trial.matter().terms().sealMillis() / 4);
+        examined.put(docket.trial(), new Examined(result, client.timer().millis() + pause, trial.disclosures()));
+        if (waits) {
+            return false;
+        }
         if (result.provisional() && !repeats) {
             report(docket, result.reason() + "; will look once more");
         } else {
@@ -127,13 +160,25 @@ public final class ComputingJuror {
         return Duration.ofMillis(Math.max(left - trial.matter().terms().sealMillis() / 5, left / 2));
     }
 
-    private Examination examine(Docket docket, Duration time) {
+    private Examination examine(Docket docket, TrialState.Opened trial) {
         try {
+            boolean needsEvidence = docket.confidential() && docket.challenge().isPresent();
+            List<Bytes> evidence = needsEvidence
+                    ? await(PrivateEvidence.disclosed(client, key, trial, MAX_EVIDENCE_BYTES))
+                    : List.of();
+            if (needsEvidence && evidence.isEmpty()) {
+                return Examination.NO_EVIDENCE;
+            }
+            Duration time = timeFor(trial);
             return docket.challenge()
                     .flatMap(referred -> examiners.stream()
-                            .flatMap(examiner ->
-                                    examiner
-                                            .examine(referred.subject(), (Challenge) referred.challenge(), time)
+                            .flatMap(
+                                    examiner -> examiner
+                                            .examine(
+                                                    referred.subject(),
+                                                    (Challenge) referred.challenge(),
+                                                    evidence,
+                                                    time)
                                             .stream())
                             .findFirst())
                     .orElseGet(() -> Examination.of(ChallengeOutcome.UNDECIDED, "this question cannot be computed"));

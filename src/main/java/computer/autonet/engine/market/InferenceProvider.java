@@ -101,8 +101,7 @@ public final class InferenceProvider implements AutoCloseable {
         this.market = new MarketClient(market.client().live().accept(Risk.ROUND_PHASE), market.id());
         this.key = key;
         this.address = key.identity().address();
-        this.decryption =
-                HybridKey.ofSeed(key.salt(market.id(), 0, "market-provider").toArray());
+        this.decryption = LoggedRequest.providerKey(key, market.id());
         this.listing = listing;
         this.models = models;
         this.executor = executor;

@@ -1,5 +1,6 @@
 package computer.autonet.engine.market;
 
+import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
@@ -21,6 +22,7 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -120,17 +122,19 @@ public final class ModelPool {
         return new ChallengeExaminer() {
             @Override
             public Optional<Examination> examine(ProcessId subject, Challenge challenge) {
-                return examine(subject, challenge, limit);
+                return examine(subject, challenge, List.of(), limit);
             }
 
             @Override
-            public Optional<Examination> examine(ProcessId subject, Challenge challenge, Duration time) {
+            public Optional<Examination> examine(
+                    ProcessId subject, Challenge challenge, List<Bytes> evidence, Duration time) {
                 if (!(challenge instanceof MarketCommand.ChallengeAnswer)) {
                     return Optional.empty();
                 }
                 try (Lease lease =
                         open(subject, size(new MarketClient(client, subject)), heapBytes / 4 * 3, Optional.of(juror))) {
-                    return new AnswerExaminer(client, lease.models(), limit).examine(subject, challenge, time);
+                    return new AnswerExaminer(client, lease.models(), limit)
+                            .examine(subject, challenge, evidence, time);
                 } catch (RefusedException e) {
                     if (e.is(Code.FULL)) {
                         jurorLacksRoom.set(true);

@@ -21,6 +21,16 @@ public interface ChallengeAdmitted extends Event {
         return List.of();
     }
 
+    /** Whether parties show the evidence only to the jurors (TRIAL-07). */
+    default boolean confidential() {
+        return false;
+    }
+
+    /** The trial's parties besides the challenger. They can disclose evidence that the challenger withholds. */
+    default List<Hash> defendants() {
+        return List.of();
+    }
+
     /** The command that the court returns with its verdict. */
     ChallengeRuling reply();
 }

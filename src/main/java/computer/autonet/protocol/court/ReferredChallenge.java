@@ -49,11 +49,17 @@ public record ReferredChallenge(ProcessId subject, Command challenge, Command re
                 new Matter(
                         context.self(),
                         court.nextTrial(),
-                        challenger,
+                        Stream.concat(challenger.stream(), facts.defendants().stream())
+                                .distinct()
+                                .toList(),
                         facts.question(),
                         "A challenge in " + context.sender(),
                         RULINGS,
-                        withoutHearing(court.terms())),
+                        withoutHearing(court.terms()),
+                        facts.confidential(),
+                        false,
+                        Optional.empty(),
+                        Optional.empty()),
                 Stream.concat(challenger.stream(), facts.accused().stream())
                         .distinct()
                         .toList(),
@@ -65,7 +71,7 @@ public record ReferredChallenge(ProcessId subject, Command challenge, Command re
                 Optional.of(new ReferredChallenge(context.sender(), challenge, facts.reply(), facts.jurors())));
     }
 
-    /** All evidence is in the challenge itself. */
+    /** All evidence is in the challenge itself, or is disclosed to the drawn jurors. */
     private static CourtTerms withoutHearing(CourtTerms terms) {
         return new CourtTerms(
                 terms.seats(),

@@ -172,12 +172,19 @@ public sealed interface MarketCommand extends Command {
     /** The provider does not answer, which costs nobody anything. */
     record Decline(long request, Bytes reason) implements MarketCommand, Act {}
 
-    /** MARKET-08: contests an answer, and publishes the request's salt if it has one. */
-    record ChallengeAnswer(long request, long answerSlot, Bytes salt, Optional<Backing> fees)
+    /**
+     * MARKET-08: contests an answer.
+     *
+     * @param salt publishes the request; if it is empty, an encrypted request is tried in private (MARKET-34)
+     * @param row the contested row of a private challenge, counted from 1, or {@link #WHOLE}
+     */
+    record ChallengeAnswer(long request, long answerSlot, Bytes salt, int row, Optional<Backing> fees)
             implements MarketCommand, Challenge {
+        public static final int WHOLE = 0;
+
         @Override
         public ChallengeAnswer with(Backing value) {
-            return new ChallengeAnswer(request, answerSlot, salt, Optional.of(value));
+            return new ChallengeAnswer(request, answerSlot, salt, row, Optional.of(value));
         }
     }
 

@@ -40,7 +40,13 @@ public sealed interface MarketEvent extends Event {
     /** All answers up to this request are paid. */
     record Settled(long through) implements MarketEvent {}
 
-    record Challenged(long request, MarketTrial trial, List<Hash> accused, long raisedMillis, List<Identity> jurors)
+    record Challenged(
+            long request,
+            MarketTrial trial,
+            List<Hash> accused,
+            long raisedMillis,
+            List<Identity> jurors,
+            boolean confidential)
             implements MarketEvent, ChallengeAdmitted {
         public Challenged {
             accused = List.copyOf(accused);
@@ -50,6 +56,11 @@ public sealed interface MarketEvent extends Event {
         @Override
         public String question() {
             return "Is the answer to request " + request + " correct?";
+        }
+
+        @Override
+        public List<Hash> defendants() {
+            return confidential ? List.of(trial.provider()) : List.of();
         }
 
         @Override

@@ -428,11 +428,21 @@ record MarketHandler(MarketState state, Context context) {
             return Decision.refuse(
                     Code.NOT_YOURS, "only its buyer can challenge an encrypted request", "use the key that asked");
         }
+        // MARKET-34: jurors check the evidence against the log, so the rules need neither the salt nor the row's path.
+        boolean confidential = answer.saltHash().isPresent()
+                && challenge.salt().isEmpty()
+                && RulesFeature.ROW_COMMITMENTS.isEnacted(context.law());
+        if (challenge.row() < 0 || (challenge.row() != MarketCommand.ChallengeAnswer.WHOLE && !confidential)) {
+            return Decision.refuse(
+                    Code.INVALID_ARGUMENT,
+                    "this challenge cannot name row " + challenge.row(),
+                    "name a row from 1, without the salt, under rules version 7");
+        }
         boolean opens = answer.saltHash()
                 .map(hash -> challenge.salt().size() == Salt.SIZE
                         && hash.equals(Hash.digest(challenge.salt().toArray())))
                 .orElse(challenge.salt().isEmpty());
-        if (!opens || challenge.answerSlot() != answer.answerSlot()) {
+        if (!(opens || confidential) || challenge.answerSlot() != answer.answerSlot()) {
             return Decision.refuse(
                     Code.COMMITMENT_MISMATCH,
                     "the salt or the answer is not that of the request",
@@ -445,7 +455,8 @@ record MarketHandler(MarketState state, Context context) {
                         RulesFeature.MARKET_REMEDIES.isEnacted(context.law()) ? trial.with(answer) : trial,
                         interested,
                         answer.raisedMillis(),
-                        terms().members()))
+                        terms().members(),
+                        confidential))
                 .accepted();
     }
 

@@ -1,5 +1,6 @@
 package computer.autonet.service.work;
 
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.LruMap;
@@ -153,9 +154,12 @@ final class AutoJury implements AutoCloseable {
         for (SigningKey key : stakes.keys()) {
             Juror own = state.jurors().get(key.identity());
             boolean seated = own != null && !own.risked().isZero();
-            if (seated || (renews && own != null)) {
-                jurors.computeIfAbsent(key.identity(), absent -> juror(key, state.terms()))
-                        .turn();
+            if (own != null) {
+                ComputingJuror juror = jurors.computeIfAbsent(key.identity(), absent -> juror(key, state.terms()));
+                if (seated || renews) {
+                    juror.turn();
+                }
+                juror.registerKey();
             }
             sitting |= seated;
         }
@@ -183,8 +187,10 @@ final class AutoJury implements AutoCloseable {
             }
 
             @Override
-            public Optional<Examination> examine(ProcessId subject, Challenge challenge, Duration time) {
-                return recalled(new Contested(subject, challenge), () -> examiner.examine(subject, challenge, time));
+            public Optional<Examination> examine(
+                    ProcessId subject, Challenge challenge, List<Bytes> evidence, Duration time) {
+                return recalled(
+                        new Contested(subject, challenge), () -> examiner.examine(subject, challenge, evidence, time));
             }
         };
     }

@@ -151,7 +151,7 @@ class PieceBuyerTest {
         }
 
         private RequestOutcome outcome(long number, Hash provider, Bytes request, int units) {
-            var challenge = new MarketCommand.ChallengeAnswer(number, 0, Bytes.EMPTY, Optional.empty());
+            var challenge = new MarketCommand.ChallengeAnswer(number, 0, Bytes.EMPTY, 0, Optional.empty());
             try {
                 MarketModel.Output output = Tables.at(providers, provider).answer(request, units, () -> false);
                 paid += output.units();

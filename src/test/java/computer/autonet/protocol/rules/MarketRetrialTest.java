@@ -102,7 +102,7 @@ class MarketRetrialTest {
 
     private Decision<MarketEvent> challenge() {
         return market.ask(
-                COURT, new MarketCommand.ChallengeAnswer(request, request + 1, SALT, Optional.of(lock(ALICE))));
+                COURT, new MarketCommand.ChallengeAnswer(request, request + 1, SALT, 0, Optional.of(lock(ALICE))));
     }
 
     private void undecided() {

@@ -233,13 +233,13 @@ class MarketSimulationTest {
                 () -> sim.file(
                         BUYER,
                         new MarketCommand.ChallengeAnswer(
-                                first.request(), second.answerSlot(), first.salt(), Optional.empty())));
+                                first.request(), second.answerSlot(), first.salt(), 0, Optional.empty())));
         refused(
                 "COMMITMENT_MISMATCH",
                 () -> sim.file(
                         BUYER,
                         new MarketCommand.ChallengeAnswer(
-                                first.request(), first.answerSlot(), second.salt(), Optional.empty())));
+                                first.request(), first.answerSlot(), second.salt(), 0, Optional.empty())));
         sim.file(BUYER, first);
         sim.judge();
         assertThat(sim.logged(MarketEvent.Adjudged.class).get(0).verdict().outcome())

@@ -151,7 +151,7 @@ class AutoMarketsTest {
         List<Runnable> closing = new ArrayList<>();
         var pool = new ModelPool((definition, parameters, blobs) -> HONEST, 130L << 20, closing::add);
         MarketClient other = net.market();
-        var challenge = new MarketCommand.ChallengeAnswer(1, 2, Bytes.EMPTY, Optional.empty());
+        var challenge = new MarketCommand.ChallengeAnswer(1, 2, Bytes.EMPTY, 0, Optional.empty());
         pool.open(net.market()).close();
 
         assertThatThrownBy(() -> pool.examiner(net.client, KernelNetwork.key("juror"), Duration.ofMinutes(1))
