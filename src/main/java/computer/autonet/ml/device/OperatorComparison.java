@@ -9,14 +9,18 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * The result of comparing a device's operators and gradients with the scalar Java kernels, bit for bit (KERNEL-14). All NaNs count as equal.
+ * A comparison ends at the first difference.
  *
  * @param values how many were compared
- * @param differences for every operator, how many of its values differ
+ * @param differences for every compared operator, how many of its values differ
  */
 public record OperatorComparison(long values, Map<String, Long> differences) {
     /** Small enough that the larger sizes take the paths of long sequences. */
@@ -104,16 +108,24 @@ public record OperatorComparison(long values, Map<String, Long> differences) {
         return run(device, cases(use));
     }
 
-    /** The scalar kernels take most of the time, so the cases run on all cores. */
+    /** One operator at a time, so that an inexact driver compiles few kernels. Its cases run on all cores, for the scalar kernels. */
     static OperatorComparison run(Backend device, List<Case> cases) {
-        long values = 0;
-        Map<String, Long> differences = new LinkedHashMap<>();
-        for (OperatorComparison part :
-                cases.parallelStream().map(sample -> run(device, sample)).toList()) {
-            values += part.values;
-            part.differences.forEach((operator, count) -> differences.merge(operator, count, Long::sum));
+        var values = new AtomicLong();
+        var differs = new AtomicBoolean();
+        Map<String, Long> differences = Collections.synchronizedMap(new LinkedHashMap<>());
+        for (List<Case> ofOperator : cases.stream()
+                .collect(Collectors.groupingBy(Case::operator, LinkedHashMap::new, Collectors.toList()))
+                .values()) {
+            ofOperator.parallelStream().forEach(sample -> {
+                if (!differs.get()) {
+                    OperatorComparison part = run(device, sample);
+                    values.addAndGet(part.values);
+                    part.differences.forEach((operator, count) -> differences.merge(operator, count, Long::sum));
+                    differs.compareAndSet(false, !part.exact());
+                }
+            });
         }
-        return new OperatorComparison(values, differences);
+        return new OperatorComparison(values.get(), differences);
     }
 
     private static OperatorComparison run(Backend device, Case sample) {

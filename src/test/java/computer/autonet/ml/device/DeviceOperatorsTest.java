@@ -170,12 +170,14 @@ class DeviceOperatorsTest {
     }
 
     @Test
-    void aDeviceThatFlushesSubnormalsIsRefused() throws Exception {
+    void aDeviceThatFlushesSubnormalsIsRefusedAfterOneOperator() throws Exception {
         DriverJvm.run(OpenClDriver.POCL, info -> {
             try (var device = new Device(
                     info,
                     new DeviceSettings(UnaryOperator.identity(), "-cl-denorms-are-zero", Long.MAX_VALUE, false))) {
-                assertRefused(device, "add");
+                var result = device.compare(Device.Use.TRAINING);
+                assertThat(result.failedOperators()).containsExactly("linear");
+                assertThat(result.differences()).containsOnlyKeys("linear");
             }
         });
     }
