@@ -2,7 +2,6 @@ package computer.autonet.api;
 
 import computer.autonet.api.report.JobReports;
 import computer.autonet.base.Amount;
-import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.service.batch.BatchOrder;
@@ -91,12 +90,12 @@ final class InferCall {
         return call.run(() -> {
             InferOptions.require(values.model.isPresent(), "the options are incomplete", "give model");
             FileRequest request = request();
-            ModelLoader loader = ModelLoader.on(values.predict.computeEngine(), values.threads, this::progress);
             JobModel model = JobModel.local(
                     Path.of(values.model.orElseThrow()),
                     values.predict.quantization(),
                     request.use(),
-                    loader,
+                    values.predict.computeEngine(),
+                    values.threads,
                     this::progress);
             return new FileInference(model, request, this::progress).runHere(values.cache);
         });

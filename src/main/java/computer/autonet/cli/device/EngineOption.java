@@ -1,11 +1,9 @@
 package computer.autonet.cli.device;
 
-import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.support.UserError;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -26,11 +24,11 @@ public final class EngineOption {
         return new EngineChoice(engine, Optional.ofNullable(device)).checked();
     }
 
-    /** For a command whose answers must have the CPU's bits. It opens and checks a device, if one is asked for. */
-    public ModelLoader exactLoader(int threads, Consumer<String> progress) {
+    /** For a command whose answers must have the CPU's bits. */
+    public EngineChoice exactChoice() {
         if (!engine.isExact()) {
             throw new UserError("FLAG_INVALID", "--engine djl does not give the CPU's bits", "give cpu or gpu");
         }
-        return ModelLoader.on(choice(), threads, progress);
+        return choice();
     }
 }

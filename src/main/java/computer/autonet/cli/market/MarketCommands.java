@@ -9,9 +9,6 @@ import computer.autonet.client.Risk;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.challenge.ChallengeFiler;
-import computer.autonet.engine.market.PublishedModels;
-import computer.autonet.ml.inference.MarketModelLoader;
-import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.protocol.bridge.BridgeState;
 import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -79,10 +76,6 @@ public final class MarketCommands implements Runnable {
     /** The market with this id or short id. */
     public static MarketClient find(Session session, String id) {
         return new MarketClient(session.client(), session.process(MarketRules.KIND, id));
-    }
-
-    static PublishedModels models(CliContext context, ModelLoader loader, SigningKey reader) {
-        return new PublishedModels(new MarketModelLoader(context.trainer().get(), loader), Optional.of(reader));
     }
 
     static long share(String flag, String text) {

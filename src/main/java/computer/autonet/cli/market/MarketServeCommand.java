@@ -10,7 +10,9 @@ import computer.autonet.client.UnreachableException;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.market.PublishedModels;
+import computer.autonet.ml.inference.MarketModelLoader;
 import computer.autonet.ml.inference.ModelLoader;
+import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.port.ChainException;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketTerms;
@@ -118,10 +120,10 @@ final class MarketServeCommand implements Callable<Integer> {
         Amount perUnit = Parse.amount(price);
         Optional<Amount> chosenStake = Optional.ofNullable(stake).map(Parse::amount);
         SigningKey key = signer.key(context.keyFiles());
-        ModelLoader loader = compute.exactLoader(threads, output::progress);
+        EngineChoice engine = compute.exactChoice();
         ExecutorService requests = Executors.newCachedThreadPool();
         try (Session session = gateway.open(context.connector());
-                PublishedModels models = MarketCommands.models(context, loader, key)) {
+                PublishedModels models = models(engine, key)) {
             MarketClient market = MarketCommands.find(session, id);
             MarketTerms terms = market.terms();
             Optional<ProcessId> accepted = Optional.ofNullable(court)
@@ -167,6 +169,18 @@ final class MarketServeCommand implements Callable<Integer> {
             requests.shutdownNow();
         }
         return 0;
+    }
+
+    /** A device is opened and compared for the first model that it can run, which is before the stake. */
+    private PublishedModels models(EngineChoice engine, SigningKey reader) {
+        var builtIn = context.trainer().get();
+        return new PublishedModels(
+                (definition, parameters, blobs) -> {
+                    ModelLoader.requireSupport(engine, definition);
+                    return new MarketModelLoader(builtIn, ModelLoader.on(engine, threads, output::progress))
+                            .load(definition, parameters, blobs);
+                },
+                Optional.of(reader));
     }
 
     private void serve(InferenceProvider provider, Runnable chainTurn) {

@@ -2,6 +2,8 @@ package computer.autonet.cli.serve;
 
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.cli.device.EngineOption;
+import computer.autonet.ml.inference.ModelLoader;
+import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.service.predict.RemoteModel;
@@ -165,8 +167,10 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
 
     private List<ServedModel> load() {
         var texts = new ServedTexts(truncate, alone);
-        var served =
-                new ServedModels(compute.exactLoader(threads, output::progress), quantization, texts, output::progress);
+        EngineChoice engine = compute.exactChoice();
+        sources.forEach(source -> ServedModels.requireSupport(engine, source, output::progress));
+        var served = new ServedModels(
+                ModelLoader.on(engine, threads, output::progress), quantization, texts, output::progress);
         sources.forEach(source -> models.add(served.among(sources, source).local(nameOf(source), source)));
         if (project != null) {
             try (Session session = gateway.openPatiently(new GrpcConnector())) {

@@ -173,9 +173,13 @@ public final class PredictCommand implements Callable<Integer> {
     private void predictWithBase() {
         FileInference.requirePlain(compute.choice(), details.request());
         FileRequest request = request();
-        ModelLoader loader = compute.exactLoader(Cores.DEFAULT_THREADS, output::progress);
-        JobModel model =
-                JobModel.local(folder, prompting.settings.quantization(), request.use(), loader, output::progress);
+        JobModel model = JobModel.local(
+                folder,
+                prompting.settings.quantization(),
+                request.use(),
+                compute.exactChoice(),
+                Cores.DEFAULT_THREADS,
+                output::progress);
         JobResult result = new FileInference(model, request, output::progress).runHere(cache.settings());
         output.print(JobReports.of(result), request.output().out());
     }

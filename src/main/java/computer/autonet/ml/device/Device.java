@@ -15,7 +15,6 @@ import computer.autonet.port.training.TrainingException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
@@ -30,6 +29,9 @@ public final class Device implements Backend, AutoCloseable {
         INFERENCE,
         TRAINING
     }
+
+    /** Completes "does not run on". */
+    public static final String NAME = "the GPU engine";
 
     private static final long LARGE_CARD_BYTES = 20L << 30;
     private static final Batching LARGE_CARD = new Batching(32_768, 8_192, 256, 2_048);
@@ -46,8 +48,8 @@ public final class Device implements Backend, AutoCloseable {
     private final DeviceMemory memory;
     private final Set<DevicePages> stores = ConcurrentHashMap.newKeySet();
 
-    /** Pages leave this much, so that every admitted model can run by evicting the weights of others. */
-    private final AtomicLong largestAdmitted = new AtomicLong();
+    /** Pages leave room for the largest, so that every admitted model can run by evicting the weights of others. */
+    private final Reservations reservations = new Reservations();
 
     private volatile boolean tensorCores;
     private boolean closed;
@@ -111,7 +113,7 @@ public final class Device implements Backend, AutoCloseable {
 
     @Override
     public String name() {
-        return "the GPU engine";
+        return NAME;
     }
 
     @Override
@@ -155,17 +157,19 @@ public final class Device implements Backend, AutoCloseable {
         return Math.min(usableBytes / SCRATCH_PART, (long) Float.BYTES * DecoderOps.MAX_LOGITS);
     }
 
-    /** Throws OUT_OF_MEMORY unless the training of a supported model fits. Needs none of its weights. */
+    /** Throws OUT_OF_MEMORY unless the training of a supported model fits. Needs none of its weights. The room is kept while the manifest is. */
     public void requireRoom(ModelManifest manifest) {
-        requireRoom(footprint(manifest), requiredBytes(manifest));
+        reserve(manifest, footprint(manifest), requiredBytes(manifest));
     }
 
     @Override
-    public void requireRoom(DeviceFootprint model) {
+    public Backend admit(DeviceFootprint model) {
+        var admitted = new Admitted();
         try {
             requireAtMost(
                     inferenceBytes(model), usableBytes - pageBytes() - otherWeightBytes(model), "of device memory");
-            requireRoom(model, inferenceBytes(model));
+            reserve(admitted, model, inferenceBytes(model));
+            return admitted;
         } catch (DeviceException tooLarge) {
             throw new TrainingException(
                     TrainingException.Reason.ENGINE_UNAVAILABLE,
@@ -175,10 +179,35 @@ public final class Device implements Backend, AutoCloseable {
         }
     }
 
-    private void requireRoom(DeviceFootprint model, long bytes) {
+    /** This device for one model's inference. It owns the model's reservation, until a decoder's pages take that over. */
+    private final class Admitted implements Backend {
+        @Override
+        public <R> R run(Function<Ops<?>, R> pass) {
+            return Device.this.run(pass);
+        }
+
+        @Override
+        public <R> R infer(Function<Ops<?>, R> pass) {
+            return Device.this.infer(pass);
+        }
+
+        @Override
+        public Batching batching() {
+            return Device.this.batching();
+        }
+
+        @Override
+        public PageStore openPages(PageStore.Shape shape, DeviceFootprint model) {
+            PageStore store = Device.this.openPages(shape, model);
+            reservations.release(this);
+            return store;
+        }
+    }
+
+    private void reserve(Object owner, DeviceFootprint model, long bytes) {
         requireAtMost(bytes, usableBytes - pageBytes(), "of device memory");
         requireAtMost(model.largestTensorBytes(), info.maxBufferBytes(), "in one buffer");
-        largestAdmitted.accumulateAndGet(bytes, Math::max);
+        reservations.add(owner, bytes);
     }
 
     /** The weights of other open decoders. Those with equal footprints count as adapters on one base; if they are not, they evict each other. */
@@ -214,8 +243,11 @@ public final class Device implements Backend, AutoCloseable {
 
     /** What other pages leave, beside the largest admitted model and beside the weights of all open decoders. */
     long roomForPages(DevicePages store) {
-        long decoders = inferenceBytes(store.model()) + otherWeightBytes(store.model());
-        return Math.max(0, usableBytes - Math.max(decoders, largestAdmitted.get()) - pageBytes() + store.heldBytes());
+        long decoders = stores.stream()
+                .mapToLong(open -> inferenceBytes(open.model()) + otherWeightBytes(open.model()))
+                .max()
+                .orElse(0);
+        return Math.max(0, usableBytes - Math.max(decoders, reservations.largest()) - pageBytes() + store.heldBytes());
     }
 
     /** Runs {@code free} unless the device has already freed everything. */
@@ -231,7 +263,9 @@ public final class Device implements Backend, AutoCloseable {
         requireRoom(manifest);
         // One half may keep activations, and the other half is the slack of the pool.
         long spareBytes = (usableBytes - requiredBytes(manifest)) / 2;
-        return (TrainableModel) ((BackendSwitchable<?>) cpuModel).on(backend(spareBytes, DecoderOps.MAX_LOGITS, units));
+        Backend placed = backend(spareBytes, DecoderOps.MAX_LOGITS, units);
+        reservations.add(placed, requiredBytes(manifest));
+        return (TrainableModel) ((BackendSwitchable<?>) cpuModel).on(placed);
     }
 
     /** A view of this device with other {@link PassLimits}. */

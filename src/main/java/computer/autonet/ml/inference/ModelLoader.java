@@ -1,5 +1,6 @@
 package computer.autonet.ml.inference;
 
+import computer.autonet.ml.device.Device;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.bert.Backbones;
 import computer.autonet.ml.model.bert.QuantizedEncoders;
@@ -17,6 +18,7 @@ import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
@@ -37,6 +39,8 @@ import java.util.function.Function;
  *     and a {@link #failover}
  */
 public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> device) {
+    private static final String IMAGE_MODEL = "a pretrained image model";
+
     public ModelLoader(Backend backend, int threads) {
         this(backend, threads, Optional.empty());
     }
@@ -74,19 +78,33 @@ public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> 
         return backend.supports(isText(manifest) ? textWorkload(Quantization.of(manifest)) : ModelKind.OTHER);
     }
 
-    /** Throws unless the back end {@link #supports} the model and has room for it. It needs none of the model's files. */
-    public void requireSupport(ModelManifest manifest) {
+    /** Refuses a model of a kind that no device runs, so that the refusal does not wait for a device's comparison (DEVICE-01). */
+    public static void requireSupport(EngineChoice choice, ModelDefinition model) {
+        if (choice.engine().usesDevice() && !(model instanceof ModelManifest text && isText(text))) {
+            throw unsupported(
+                    model instanceof ModelManifest other ? describe(other) : "a built-in network", Device.NAME);
+        }
+    }
+
+    /** The same for a pretrained image classifier. */
+    public static void requireImageSupport(EngineChoice choice) {
+        if (choice.engine().usesDevice()) {
+            throw unsupported(IMAGE_MODEL, Device.NAME);
+        }
+    }
+
+    /** The model's back end. Throws unless that {@link #supports} the model and has room for it. It needs none of the model's files. */
+    private Backend admit(ModelManifest manifest) {
         if (backend instanceof Backend.Cpu) {
-            return;
+            return backend;
         }
         if (!supports(manifest)) {
-            throw unsupported(describe("a model of family " + manifest.family(), Quantization.of(manifest)));
+            throw unsupported(describe(manifest));
         }
         if (LanguageModels.generatesText(manifest)) {
-            backend.requireRoom(LlamaDecoder.footprint(manifest, backend.batching()));
-        } else if (isText(manifest)) {
-            backend.requireRoom(Backbones.footprint(manifest, backend.batching()));
+            return backend.admit(LlamaDecoder.footprint(manifest, backend.batching()));
         }
+        return isText(manifest) ? backend.admit(Backbones.footprint(manifest, backend.batching())) : backend;
     }
 
     private static boolean isText(ModelManifest manifest) {
@@ -97,14 +115,22 @@ public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> 
         return quantization == Quantization.NONE ? ModelKind.TEXT : ModelKind.QUANTIZED_TEXT;
     }
 
+    private static String describe(ModelManifest manifest) {
+        return describe("a model of family " + manifest.family(), Quantization.of(manifest));
+    }
+
     private static String describe(String model, Quantization quantization) {
         return quantization == Quantization.NONE ? model : model + " with " + quantization + " weights";
     }
 
     TrainingException unsupported(String model) {
+        return unsupported(model, backend.name());
+    }
+
+    private static TrainingException unsupported(String model, String engine) {
         return new TrainingException(
                 TrainingException.Reason.ENGINE_UNAVAILABLE,
-                model + " does not run on " + backend.name(),
+                model + " does not run on " + engine,
                 "leave out --engine");
     }
 
@@ -120,39 +146,38 @@ public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> 
                     lazily(loader -> loader.generator(model, origin), TextGenerator::close);
             return new FailoverGenerator(models, models.current());
         }
-        requireSupport(model.manifest());
-        return LanguageModels.open(model, backend, threads, origin);
+        return LanguageModels.open(model, admit(model.manifest()), threads, origin);
     }
 
     /** A trained model that does not generate text. It serves one thread at a time. */
     public TrainableModel predictor(SavedModel model) {
-        requireSupport(model.manifest());
-        return ComputeEngine.place(QuantizedEncoders.open(model, threads), backend);
+        Backend admitted = admit(model.manifest());
+        return ComputeEngine.place(QuantizedEncoders.open(model, threads), admitted);
     }
 
     /** A pretrained text encoder with its own head. */
     public TextHeadModel textHead(SavedModel model) {
-        requireSupport(model.manifest());
-        return new TextHeadModel(model.manifest(), model.frozen(), backend, threads);
+        return new TextHeadModel(model.manifest(), model.frozen(), admit(model.manifest()), threads);
     }
 
     /** A pretrained image classifier. */
     public ImageHeadModel imageHead(SavedModel model) {
         if (!(backend instanceof Backend.Cpu)) {
-            throw unsupported("a pretrained image model");
+            throw unsupported(IMAGE_MODEL);
         }
         return new ImageHeadModel(model.manifest(), model.frozen(), threads);
     }
 
     /** The encoder in a Hugging Face folder. */
     public SentenceEncoder sentenceEncoder(Path folder, Quantization quantization) {
+        Backend admitted = backend;
         if (!(backend instanceof Backend.Cpu)) {
             if (!backend.supports(textWorkload(quantization))) {
                 throw unsupported(describe("a text encoder", quantization));
             }
-            backend.requireRoom(Backbones.footprint(Backbones.describe(folder), quantization, backend.batching()));
+            admitted = backend.admit(Backbones.footprint(Backbones.describe(folder), quantization, backend.batching()));
         }
-        return SentenceEncoder.pretrained(folder, quantization, backend, threads);
+        return SentenceEncoder.pretrained(folder, quantization, admitted, threads);
     }
 
     /** A model of any family on this machine, as the function that a market sells. */

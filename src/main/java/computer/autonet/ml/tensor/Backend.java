@@ -24,8 +24,10 @@ public interface Backend {
         return true;
     }
 
-    /** Throws unless a model with this footprint fits the back end's own memory. */
-    default void requireRoom(DeviceFootprint model) {}
+    /** The back end for one model, which keeps room for it while it is in use. Throws unless the model fits the back end's own memory. */
+    default Backend admit(DeviceFootprint model) {
+        return this;
+    }
 
     default Batching batching() {
         return Batching.CPU;

@@ -11,6 +11,7 @@ import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.inference.ModelLoader;
+import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.ml.training.GuardedDevice;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.PathNames;
@@ -86,11 +87,22 @@ public record JobModel(
 
     /** A trained model's folder or archive, or a pretrained base by its name or folder. {@code use} selects an encoder's function. */
     public static JobModel local(
-            Path source, Quantization quantization, EncoderUse use, ModelLoader loader, Consumer<String> progress) {
+            Path source,
+            Quantization quantization,
+            EncoderUse use,
+            EngineChoice engine,
+            int threads,
+            Consumer<String> progress) {
         if (namesBase(source)) {
-            return of(base(source, quantization, use, progress), false, 0, loader);
+            LocalFunction base = base(source, quantization, use, progress);
+            if (base.function() instanceof MarketFunction.Model model) {
+                ModelLoader.requireSupport(engine, model.manifest());
+            }
+            return of(base, false, 0, ModelLoader.on(engine, threads, progress));
         }
-        return of(SharedModel.read(source), quantization, loader);
+        SharedModel trained = SharedModel.read(source);
+        ModelLoader.requireSupport(engine, trained.saved().manifest());
+        return of(trained, quantization, ModelLoader.on(engine, threads, progress));
     }
 
     /** A trained model that is loaded already. */

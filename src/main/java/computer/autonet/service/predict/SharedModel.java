@@ -99,6 +99,7 @@ public final class SharedModel implements AutoCloseable {
     }
 
     private ModelLoader loader(EngineChoice engine) {
+        ModelLoader.requireSupport(engine, saved.manifest());
         return ModelLoader.on(engine, THREADS, line -> notices.accept(line));
     }
 

@@ -15,6 +15,7 @@ import computer.autonet.ml.model.bert.SentenceSettings;
 import computer.autonet.ml.model.bert.TextHeadModel;
 import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
@@ -47,6 +48,18 @@ public record ServedModels(
         progress.accept(
                 "note: " + source + " stays exact, because beside a language model --quantize applies only to that");
         return new ServedModels(loader, Quantization.NONE, texts, progress);
+    }
+
+    /** Refuses a source of {@link #local} that the engine's device cannot run, before that device is opened. */
+    public static void requireSupport(EngineChoice engine, String source, Consumer<String> progress) {
+        if (!engine.engine().usesDevice()) {
+            return;
+        }
+        if (isTrained(source)) {
+            ModelFolder.manifest(Path.of(source)).ifPresent(manifest -> ModelLoader.requireSupport(engine, manifest));
+        } else if (PretrainedHeads.isImageModel(source, new ModelHub(System.getenv(), progress))) {
+            ModelLoader.requireImageSupport(engine);
+        }
     }
 
     private boolean generatesText(String source) {

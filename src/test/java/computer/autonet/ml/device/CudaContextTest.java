@@ -58,7 +58,7 @@ class CudaContextTest {
         assertThat(Device.list(false)).containsExactly(card);
         try (var device = Device.open(card)) {
             assertThat(device.usesTensorCores()).isTrue();
-            assertThatThrownBy(() -> device.requireRoom(new DeviceFootprint(1 << 30, 0, 0)))
+            assertThatThrownBy(() -> device.admit(new DeviceFootprint(1 << 30, 0, 0)))
                     .hasMessageContaining("Fake card offers 704");
             int size = Driver.STAGING_BYTES / Float.BYTES + 1_001;
             assertThat(CompletableFuture.supplyAsync(() -> device.infer(ops -> sum(ops, size)))

@@ -12,6 +12,7 @@ import computer.autonet.ml.model.llama.Architecture;
 import computer.autonet.ml.model.llama.DecoderShape;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.llama.RandomDecoders;
+import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.CacheStep;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.KeyValueCache;
@@ -174,9 +175,9 @@ class DeviceModelsTest {
                 var shape = new PageStore.Shape(8, 1, 4);
                 PageStore store = device.openPages(shape, new DeviceFootprint(1 << 20, 0, 0));
                 int alone = store.capacity().orElseThrow();
-                assertThatThrownBy(() -> device.requireRoom(new DeviceFootprint(7 << 20, 0, 0)))
+                assertThatThrownBy(() -> device.admit(new DeviceFootprint(7 << 20, 0, 0)))
                         .hasMessageContaining("offers 7");
-                device.requireRoom(new DeviceFootprint(4 << 20, 0, 0));
+                Backend encoder = device.admit(new DeviceFootprint(4 << 20, 0, 0));
                 int capacity = store.capacity().orElseThrow();
                 assertThat(capacity * shape.pageBytes()).isBetween(3L << 20, 4L << 20);
                 assertThat(capacity).isLessThan(alone);
@@ -189,9 +190,36 @@ class DeviceModelsTest {
                 }
 
                 assertThat(device.counters().heldBytes()).isGreaterThanOrEqualTo(capacity * shape.pageBytes());
-                assertThatThrownBy(() -> device.requireRoom(larger)).hasMessageContaining("MiB of device memory");
+                assertThatThrownBy(() -> device.admit(larger)).hasMessageContaining("MiB of device memory");
+                assertThat(encoder.<float[]>run(ops -> relu(ops, 9))).isEqualTo(relu(CpuOps.scalar(), 9));
                 store.close();
-                device.requireRoom(larger);
+                device.admit(larger);
+            }
+        });
+    }
+
+    @Test
+    void pagesGetBackTheRoomOfAClosedDecoderAndOfACollectedEncoder() throws Exception {
+        DriverJvm.run(OpenClDriver.POCL, info -> {
+            try (var device = TestDevices.limited(info, 8 << 20)) {
+                var large = new DeviceFootprint(4 << 20, 0, 0);
+                var shape = new PageStore.Shape(8, 1, 4);
+                PageStore store = device.openPages(shape, new DeviceFootprint(1 << 20, 0, 0));
+                int alone = store.capacity().orElseThrow();
+
+                List<Backend> inUse = new ArrayList<>(List.of(device.admit(large)));
+                assertThat(store.capacity().orElseThrow()).isLessThan(alone);
+                PageStore other = inUse.get(0).openPages(shape, large);
+                assertThat(store.capacity().orElseThrow()).isLessThan(alone);
+                other.close();
+                assertThat(store.capacity()).hasValue(alone);
+
+                inUse.add(device.admit(large));
+                System.gc();
+                assertThat(store.capacity().orElseThrow()).isLessThan(alone);
+                inUse.clear();
+                System.gc();
+                assertThat(store.capacity()).hasValue(alone);
             }
         });
     }

@@ -178,7 +178,7 @@ class BackendInferenceTest {
                     }
 
                     @Override
-                    public void requireRoom(DeviceFootprint model) {
+                    public Backend admit(DeviceFootprint model) {
                         asked.add(model);
                         throw new IllegalStateException("no room");
                     }

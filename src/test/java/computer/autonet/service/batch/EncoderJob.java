@@ -2,7 +2,7 @@ package computer.autonet.service.batch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.inference.MarketJson;
-import computer.autonet.ml.inference.ModelLoader;
+import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.training.ModelFiles;
@@ -40,7 +40,7 @@ final class EncoderJob {
     /** The rows of the result, with the probabilities of a model that has any. */
     List<JsonNode> run(Path input, EncoderSettings settings) throws IOException {
         notes.clear();
-        JobModel found = JobModel.local(model, Quantization.NONE, settings.use(false), ModelLoader.cpu(2), this::note);
+        JobModel found = JobModel.local(model, Quantization.NONE, settings.use(false), EngineChoice.CPU, 2, this::note);
         boolean probabilities = found.definition().schema().hasLabels()
                 && found.head()
                         .filter(head -> head == PretrainedHead.SEQUENCE || head == PretrainedHead.IMAGE)

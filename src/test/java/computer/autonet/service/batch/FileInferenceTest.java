@@ -11,7 +11,7 @@ import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.inference.MarketJson;
-import computer.autonet.ml.inference.ModelLoader;
+import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.training.ModelFiles;
@@ -268,7 +268,8 @@ class FileInferenceTest {
                 LocalModels.tinyEncoder(folder.resolve("encoder")),
                 Quantization.NONE,
                 EncoderUse.OWN_JOB,
-                ModelLoader.cpu(1),
+                EngineChoice.CPU,
+                1,
                 line -> {});
         var computed = new AtomicInteger();
         var dies = new AtomicBoolean(true);

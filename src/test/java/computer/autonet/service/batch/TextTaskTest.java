@@ -11,7 +11,7 @@ import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.inference.MarketJson;
-import computer.autonet.ml.inference.ModelLoader;
+import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.Pieces;
 import computer.autonet.port.training.ModelFiles;
@@ -54,7 +54,7 @@ class TextTaskTest {
     @BeforeAll
     static void write() throws IOException {
         tiny = TinyLlama.write(folder.resolve("tiny"));
-        model = JobModel.local(tiny, Quantization.NONE, EncoderUse.OWN_JOB, ModelLoader.cpu(1), line -> {});
+        model = JobModel.local(tiny, Quantization.NONE, EncoderUse.OWN_JOB, EngineChoice.CPU, 1, line -> {});
     }
 
     private static Path file(String name, String content) throws IOException {
@@ -192,7 +192,8 @@ class TextTaskTest {
                 ScriptedLlama.write(folder.resolve("agent"), List.of("Hm"), List.of()),
                 Quantization.NONE,
                 EncoderUse.OWN_JOB,
-                ModelLoader.cpu(1),
+                EngineChoice.CPU,
+                1,
                 line -> {});
         String chat = """
                 {'tools':[{'type':'function','function':{'name':'f','parameters':{'type':'object','properties':{'b':{},'a':{'maximum':2}}}}}],\

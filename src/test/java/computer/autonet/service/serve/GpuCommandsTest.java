@@ -44,18 +44,18 @@ class GpuCommandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"portable", "emulated"})
     void encodersAnswerAsOnTheCpu(String products) throws Exception {
-        assertThat(output("encoders", products)).doesNotContain("disabled");
+        assertThat(output("encoders", products)).contains("is exact").doesNotContain("disabled");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"portable", "emulated"})
     void decodersAnswerAsOnTheCpu(String products) throws Exception {
-        assertThat(output("decoders", products)).doesNotContain("disabled");
+        assertThat(output("decoders", products)).contains("is exact").doesNotContain("disabled");
     }
 
     @Test
-    void device01AModelOfAnotherKindIsRefusedByName() throws Exception {
-        assertThat(output("refusals", "portable")).doesNotContain("disabled");
+    void device01AModelOfAnotherKindIsRefusedByNameBeforeTheComparison() throws Exception {
+        assertThat(output("refusals", "portable")).doesNotContain("is exact");
     }
 
     private String output(String part, String products) throws Exception {
@@ -63,7 +63,7 @@ class GpuCommandsTest {
         jvm.command().add(1, "-Dautonet.device.mma=" + products);
         try (var child = Forked.of(jvm, scratch.resolve("output"))) {
             assertThat(child.status(SECONDS)).as(child.text()).isZero();
-            assertThat(child.text()).contains("is exact", PASSED);
+            assertThat(child.text()).contains(PASSED);
             return child.text();
         }
     }

@@ -129,6 +129,43 @@ class OpenClCommandsTest {
                 .isEqualTo(ModelFolder.read(folder.resolve("cpu")).id());
     }
 
+    /** Python's program outlives a call, so the launcher must know the engine when it starts. */
+    @Test
+    void pythonTrainsGeneratesAndPredictsAsOnTheCpu() throws Exception {
+        String script = """
+                import sys
+                import autonet
+
+                corpus, base, prompts, out = sys.argv[1:]
+
+                def results(engine):
+                    model = autonet.train(corpus, model=base, rounds=1, steps=2, batch=1, max_tokens=16, out=out + engine, engine=engine)
+                    options = {"chat": False, "max_tokens": 4, "engine": engine}
+                    rows = autonet.predict(prompts, model=base, no_cache=True, **options)["predictions"]
+                    return model.hash, model.generate("Once", **options), rows
+
+                expected = results("cpu")
+                assert results("gpu") == expected
+                print("equal")
+                """;
+        var python = new ProcessBuilder(TrainRuns.words(
+                "python3",
+                "-B",
+                "-c",
+                script,
+                DeviceProject.corpus(folder),
+                TinyLlama.write(folder.resolve("base"), 32, NARROW),
+                Files.writeString(folder.resolve("prompts.txt"), "Once upon a time\nHi\n"),
+                folder.resolve("model-")));
+        python.environment().putAll(OpenClDriver.POCL.environment());
+        python.environment().putAll(Map.of("PYTHONPATH", "sdk/python/src", "AUTONET_PROGRAM", "./autonet"));
+        python.environment().remove("LD_PRELOAD");
+        try (Forked child = Forked.of(python, folder.resolve("output"))) {
+            assertThat(child.status(SECONDS)).as(child.text()).isZero();
+            assertThat(child.text()).contains("is exact", "equal").doesNotContain("disabled");
+        }
+    }
+
     @Test
     void aWorkerStakesOnlyWithAnExactDeviceAndThenEarnsBesideJavaSolvers() throws Exception {
         Map<String, String> inexact = OpenClDriver.RUSTICL.environment();
