@@ -12,6 +12,7 @@ import computer.autonet.ml.model.vision.TinyBackbone;
 import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.port.market.AnswerUnits;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
@@ -138,6 +139,7 @@ class ModelPiecesTest {
                 expected.add(2, Pieces.Row.of(alone.bytes()));
                 units += alone.units();
             }
+            assertThat(AnswerUnits.count(expected)).as("MARKET-36").isEqualTo(units);
             Bytes piece = Pieces.request(rows);
             var polls = new AtomicInteger();
 

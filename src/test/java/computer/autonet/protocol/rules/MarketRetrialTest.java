@@ -30,6 +30,7 @@ import computer.autonet.protocol.market.MarketOffer;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.market.RowRoot;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.solver.SolverCommand;
@@ -39,6 +40,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a trial without a ruling leaves of a provider's liability (MARKET-15). Alice buys, and Bob sells and then leaves. */
 class MarketRetrialTest {
@@ -56,7 +59,7 @@ class MarketRetrialTest {
         return new Backing(owner.address(), 1, "lock", Asset.ATN, Amount.ofTokens(200), Long.MAX_VALUE, Tables.empty());
     }
 
-    private void answered(int rulesVersion) {
+    private void asked(int rulesVersion) {
         market.law = market.law.with(Parameter.RULES_VERSION, rulesVersion);
         var terms = new MarketTerms(
                 Bench.process(Kind.PROJECT, "p"),
@@ -96,18 +99,53 @@ class MarketRetrialTest {
                         SALT,
                         Optional.empty(),
                         false)));
+    }
+
+    private void answered(int rulesVersion) {
+        asked(rulesVersion);
         accepted(market.ask(BOB, BlankAnswer.to(market.state, request, 1)));
         accepted(market.ask(BOB, new MarketCommand.Leave()));
     }
 
     private Decision<MarketEvent> challenge() {
+        return challenge(ALICE, SALT, 0);
+    }
+
+    private Decision<MarketEvent> challenge(Identity by, Bytes salt, int row) {
         return market.ask(
-                COURT, new MarketCommand.ChallengeAnswer(request, request + 1, SALT, 0, Optional.of(lock(ALICE))));
+                COURT, new MarketCommand.ChallengeAnswer(request, request + 1, salt, row, Optional.of(lock(by))));
     }
 
     private void undecided() {
         var verdict = new ChallengeVerdict(COURT, ChallengeOutcome.UNDECIDED);
         accepted(market.ask(COURT, new MarketCommand.Adjudge(request, Optional.of(verdict))));
+    }
+
+    @Test
+    void market34OnlyVersion7AdmitsAChallengeWithoutTheSaltAndOnlyThatNamesARow() {
+        answered(6);
+        refused(challenge(ALICE, Bytes.EMPTY, 0), Code.COMMITMENT_MISMATCH);
+        refused(challenge(ALICE, Bytes.EMPTY, 1), Code.INVALID_ARGUMENT);
+        market.law = market.law.with(Parameter.RULES_VERSION, 7);
+        refused(challenge(ALICE, SALT, 1), Code.INVALID_ARGUMENT);
+        refused(challenge(ALICE, Bytes.EMPTY, -1), Code.INVALID_ARGUMENT);
+        refused(challenge(BOB, Bytes.EMPTY, 1), Code.NOT_YOURS);
+        accepted(challenge(ALICE, Bytes.EMPTY, 1));
+        refused(challenge(ALICE, Bytes.EMPTY, 2), Code.ALREADY_DONE);
+        undecided();
+        accepted(challenge(ALICE, Bytes.EMPTY, 2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {6, 7})
+    void market33TheLawAtTheRequestDecidesWhetherItsAnswerHasARoot(int rulesVersion) {
+        asked(rulesVersion);
+        market.law = market.law.with(Parameter.RULES_VERSION, 7);
+        var plain = new MarketCommand.Answer(request, 1, Bytes.EMPTY, Optional.empty(), Optional.empty());
+        var rooted = new MarketCommand.Answer(
+                request, 1, Bytes.EMPTY, Optional.empty(), Optional.of(new RowRoot(Hash.digest("root"), 1)));
+        refused(market.ask(BOB, rulesVersion == 7 ? plain : rooted), Code.INVALID_ARGUMENT);
+        accepted(market.ask(BOB, rulesVersion == 7 ? rooted : plain));
     }
 
     @Test

@@ -79,9 +79,13 @@ final class ChallengeCourt {
     }
 
     ChallengeCourt(OwnerDataWorkshop workshop, World.Faults faults) {
+        this(workshop, faults, 1_000);
+    }
+
+    ChallengeCourt(OwnerDataWorkshop workshop, World.Faults faults, long appealMillis) {
         this.workshop = workshop;
         long vote = faults.equals(World.Faults.NONE) ? 40_000 : 1_200_000;
-        var terms = new CourtTerms(3, Amount.ofTokens(1), Amount.ofTokens(5), 86_400_000, vote, vote, 1_000, 0);
+        var terms = new CourtTerms(3, Amount.ofTokens(1), Amount.ofTokens(5), 86_400_000, vote, vote, appealMillis, 0);
         court = submit(
                         0,
                         new AccountCommand.Create(

@@ -8,6 +8,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.market.LoggedRequest;
@@ -222,8 +223,10 @@ final class SimulatedMarket {
         return LoggedRequest.read(market, request).challenge(market, key(BUYER));
     }
 
-    void file(int person, Challenge challenge) {
-        new ChallengeFiler(workshop.client(), key(person)).file(court.court, market.id(), challenge);
+    ProcessId file(int person, Challenge challenge) {
+        return new ChallengeFiler(workshop.client(), key(person))
+                .file(court.court, market.id(), challenge)
+                .trial();
     }
 
     void judge() {
@@ -249,7 +252,7 @@ final class SimulatedMarket {
                         == count);
     }
 
-    private void runJurors(int count, MarketModel model, BooleanSupplier done) {
+    void runJurors(int count, MarketModel model, BooleanSupplier done) {
         List<ComputingJuror> jurors = court.enlisted.stream()
                 .limit(count)
                 .map(juror -> new ComputingJuror(
