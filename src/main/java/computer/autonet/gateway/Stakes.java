@@ -147,7 +147,7 @@ final class Stakes {
 
     private static void addStanding(AccountStake.Builder stake, MarketState market, Identity who) {
         Optional.ofNullable(market.providers().get(who.address()))
-                .filter(provider -> provider.lock() == stake.getNumber())
+                .filter(provider -> provider.locks().contains(stake.getNumber()))
                 .ifPresent(provider -> stake.setLeaving(provider.status() == ProviderStatus.LEAVING)
                         .setAway(provider.status() == ProviderStatus.AWAY));
     }

@@ -37,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
@@ -289,10 +290,17 @@ public final class MarketBuyer implements AutoCloseable {
      */
     public CompletionStage<RequestOutcome> send(
             Hash provider, MarketOffer offer, Bytes input, int units, Consumer<Hash> journal) {
+        var stored = new AtomicBoolean();
         return buy(provider, offer, input, units, new Intent(), (secret, encrypted) -> {
-            journal.accept(secret.salt().hash());
-            return store(encrypted);
-        });
+                    journal.accept(secret.salt().hash());
+                    return store(encrypted).whenComplete((payload, failure) -> stored.set(failure == null));
+                })
+                // Only a refused upload shows that no request was sent.
+                .exceptionallyCompose(failure -> !stored.get()
+                                && Causes.of(failure) instanceof RefusedException refused
+                                && refused.code().equals(MarketPayload.DISK_FULL)
+                        ? CompletableFuture.completedFuture(new RequestOutcome.Unpaid(refused))
+                        : CompletableFuture.failedFuture(failure));
     }
 
     private CompletionStage<MarketPayload> store(Bytes encrypted) {

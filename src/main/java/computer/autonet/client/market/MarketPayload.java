@@ -17,6 +17,9 @@ import java.util.concurrent.CompletionStage;
 
 /** An input or output as a market's log has it: its bytes, or the blob that holds them (MARKET-19). */
 public record MarketPayload(Bytes inline, Optional<BlobId> blob) {
+    /** The code with which a node refuses an upload until it has space again (BLOB-21). */
+    public static final String DISK_FULL = "DISK_FULL";
+
     /** Keeps the two entries of a request below 4 kB. */
     private static final int MAX_INLINE_BYTES = 256;
 

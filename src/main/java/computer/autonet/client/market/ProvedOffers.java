@@ -54,8 +54,14 @@ final class ProvedOffers {
         if (certified.nextSlot() >= live.nextSlot()) {
             return certified.state().ranking();
         }
-        var confirmed =
-                shown.stream().filter(row -> proved.contains(Listing.of(row))).toList();
+        // MARKET-38: a provider whose raise is not certified yet keeps selling on its earlier stake.
+        List<Map.Entry<Hash, MarketProvider>> confirmed = shown.stream()
+                .flatMap(row -> proved.stream()
+                        .filter(known -> row.getValue().stake().covers(known.stake()))
+                        .filter(known -> known.provider().equals(row.getKey()))
+                        .map(known -> Map.entry(row.getKey(), row.getValue().withStake(known.stake()))))
+                .filter(row -> proved.contains(Listing.of(row)))
+                .toList();
         return proved.equals(listings(live)) || suffice.test(confirmed)
                 ? confirmed
                 : prove(Freshness.NEXT).state().ranking();

@@ -4,6 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Failures;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Timer;
 import computer.autonet.client.UnreachableException;
@@ -36,6 +37,7 @@ public final class PatientMarket implements PieceMarket, AutoCloseable {
     private final Timer timer;
     private final Consumer<String> progress;
     private final AtomicBoolean waiting = new AtomicBoolean();
+    private final AtomicBoolean reportedCause = new AtomicBoolean();
 
     /** Since when no purchase has succeeded. It ends a job whose gateway answers reads, and fails every upload. */
     private final AtomicLong failingSinceMillis = new AtomicLong(NEVER);
@@ -82,6 +84,10 @@ public final class PatientMarket implements PieceMarket, AutoCloseable {
                             .get(hash))
                     .map(this::patiently);
             logged.ifPresent(outcome -> failingSinceMillis.set(NEVER));
+            // Without this line, a job whose uploads fail seems to wait for a provider.
+            if (logged.isEmpty() && Failures.isOfOthers(e) && !reportedCause.getAndSet(true)) {
+                progress.accept("warning: a request did not reach the market, and is repeated: " + e.getMessage());
+            }
             return logged.orElseGet(() -> new RequestOutcome.Unpaid(
                     new RefusedException(Code.EXPIRED.name(), "the request did not reach the market", "ask again")));
         }

@@ -35,6 +35,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.project.ProjectState;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -44,7 +45,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -87,7 +87,7 @@ public final class InferenceProvider implements AutoCloseable {
     /** The same for every round of a project. */
     private volatile boolean batches;
 
-    private final AtomicLong answerBytes = new AtomicLong();
+    private final StakeNeed need;
     private @Nullable Subscription watch;
 
     /** Models run on {@code executor}; each request in a language model's batch takes one of its threads. Nothing happens before {@link #start}. */
@@ -101,6 +101,7 @@ public final class InferenceProvider implements AutoCloseable {
         this.market = new MarketClient(market.client().live().accept(Risk.ROUND_PHASE), market.id());
         this.key = key;
         this.address = key.identity().address();
+        this.need = new StakeNeed(address);
         this.decryption = LoggedRequest.providerKey(key, market.id());
         this.listing = listing;
         this.models = models;
@@ -248,6 +249,7 @@ public final class InferenceProvider implements AutoCloseable {
                 .filter(request -> request.state().provider().equals(address))
                 .ifPresent(request -> accept(request, request.askedMillis() + answerMillis - network.nowMillis()));
         for (Event event : entry.events()) {
+            need.observe(event);
             sender.ended(LoggedRequest.endedBy(event));
             if (event instanceof MarketEvent.Adjudged
                     || (event instanceof MarketEvent.Offered offered
@@ -340,7 +342,6 @@ public final class InferenceProvider implements AutoCloseable {
             throw new CancellationException("the request is already declined");
         }
         Bytes encrypted = seal(secret, RequestSecret.Part.OUTPUT, output.bytes());
-        answerBytes.addAndGet(encrypted.size());
         Optional<RowRoot> rows = secret.filter(known -> request.state().commitsRows())
                 .map(known -> AnswerRows.root(AnswerRows.tree(AnswerRows.of(
                         RowSubject.of(terms, request.state().round()), known.rowSeed(), input, output.bytes()))));
@@ -361,6 +362,9 @@ public final class InferenceProvider implements AutoCloseable {
             reason = String.valueOf(cause.getMessage());
         } else if (cause instanceof TimeoutException) {
             reason = "TIMEOUT: the answer was not ready in time; retry, or ask for less";
+        } else if (cause instanceof RefusedException refused && refused.code().equals(MarketPayload.DISK_FULL)) {
+            log.accept("declined request " + number + ": " + cause.getMessage());
+            reason = "UNAVAILABLE: the node's disk is too full for the answer; retry later";
         } else {
             log.accept("declined request " + number + ": " + cause.getMessage());
             reason = "UNAVAILABLE: the model could not run; retry later";
@@ -391,9 +395,14 @@ public final class InferenceProvider implements AutoCloseable {
         });
     }
 
-    /** The size of the answers since the last call. */
-    public long takeAnswerBytes() {
-        return answerBytes.getAndSet(0);
+    /** See {@link StakeNeed#raises}. */
+    public List<Amount> wantedRaises() {
+        return need.raises();
+    }
+
+    /** Adds this amount to the stake (MARKET-38). */
+    public void raise(Amount amount) {
+        market.lock(key, address, MarketCommand.Raise.lock(market.id(), amount));
     }
 
     /** Declines what is pending and leaves the market, so that stopping costs nothing. */

@@ -5,6 +5,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.market.LoggedRequest;
+import computer.autonet.client.market.MarketClient;
 import computer.autonet.port.storage.IndexStore;
 import computer.autonet.port.storage.RetentionTimes;
 import computer.autonet.protocol.market.MarketCommand;
@@ -58,6 +59,11 @@ record MarketPayloads(NetworkClient client, IndexStore rows, BlobReferences refe
         if (!(entry.input() instanceof Input.Signed signed)) {
             return false;
         }
+        if (signed.command() instanceof MarketCommand.Acknowledge stored) {
+            for (long number : stored.requests()) {
+                markUnneeded(new Request(market, number), () -> isAskedBy(market, number, signed.sender()));
+            }
+        }
         if (signed.command() instanceof MarketCommand.Ask ask && ask.inputBlob().isPresent()) {
             hold(market, entry, entry.slot(), ask.inputBlob().get(), signed.sender());
             return true;
@@ -86,6 +92,15 @@ record MarketPayloads(NetworkClient client, IndexStore rows, BlobReferences refe
         if (!of(request).isEmpty() && entitled.getAsBoolean()) {
             rows.put(UNNEEDED + request.position(), "");
         }
+    }
+
+    /** The rules cannot tell, because a resumed job acknowledges requests that have left the market's state. */
+    private boolean isAskedBy(ProcessId market, long request, Identity signer) {
+        return new MarketClient(client, market)
+                .entry(request)
+                .filter(asked -> asked.input() instanceof Input.Signed ask
+                        && ask.sender().equals(signer))
+                .isPresent();
     }
 
     /** The next requests after a position whose payloads only a challenge can still need. */

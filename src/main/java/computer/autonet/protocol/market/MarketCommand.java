@@ -20,7 +20,9 @@ import computer.autonet.protocol.process.Act;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** A command to a market. */
@@ -48,13 +50,7 @@ public sealed interface MarketCommand extends Command {
     /** MARKET-02: a provider's stake, which only the market can release, and its first offer. */
     record Join(MarketOffer offer, Optional<Backing> backing) implements MarketCommand, Backed {
         public static AccountCommand.Lock lock(ProcessId market, Amount stake, MarketOffer offer) {
-            return new AccountCommand.Lock(
-                    market,
-                    "inference",
-                    Asset.ATN,
-                    stake,
-                    Long.MAX_VALUE,
-                    Optional.of(new Join(offer, Optional.empty())));
+            return stakeLock(market, stake, new Join(offer, Optional.empty()));
         }
 
         @Override
@@ -64,14 +60,40 @@ public sealed interface MarketCommand extends Command {
 
         @Override
         public Optional<Refusal> unfit(Backing value, Context context) {
-            return MarketRules.unfit(value, context)
-                    .or(offer::unfit)
-                    .or(() -> value.untilMillis() == Long.MAX_VALUE
-                            ? Optional.empty()
-                            : MarketRules.invalid(
-                                    "the stake could end before a trial",
-                                    "lock it until " + Long.MAX_VALUE + "; leaving releases it"));
+            return MarketRules.unfit(value, context).or(offer::unfit).or(() -> unlessEndless(value));
         }
+    }
+
+    /** MARKET-38: adds a lock to a provider's stake. */
+    record Raise(Optional<Backing> backing) implements MarketCommand, Backed {
+        public static AccountCommand.Lock lock(ProcessId market, Amount amount) {
+            return stakeLock(market, amount, new Raise(Optional.empty()));
+        }
+
+        @Override
+        public Raise with(Backing value) {
+            return new Raise(Optional.of(value));
+        }
+
+        @Override
+        public Optional<Refusal> unfit(Backing value, Context context) {
+            return RulesFeature.FAST_SALES
+                    .unlessEnacted(context.law())
+                    .or(() -> MarketRules.unfit(value, context))
+                    .or(() -> unlessEndless(value));
+        }
+    }
+
+    private static AccountCommand.Lock stakeLock(ProcessId market, Amount amount, Command act) {
+        return new AccountCommand.Lock(market, "inference", Asset.ATN, amount, Long.MAX_VALUE, Optional.of(act));
+    }
+
+    private static Optional<Refusal> unlessEndless(Backing stake) {
+        return stake.untilMillis() == Long.MAX_VALUE
+                ? Optional.empty()
+                : MarketRules.invalid(
+                        "the stake could end before a trial",
+                        "lock it until " + Long.MAX_VALUE + "; leaving releases it");
     }
 
     /** Replaces the signer's offer and makes it active. */
@@ -168,6 +190,17 @@ public sealed interface MarketCommand extends Command {
     /** MARKET-06: the provider's output, the units that it used, and its commitment to each row (MARKET-33). */
     record Answer(long request, int units, Bytes output, Optional<BlobId> outputBlob, Optional<RowRoot> rows)
             implements MarketCommand, Act {}
+
+    /**
+     * MARKET-40: the signer has stored the answers to these requests. It changes no state; nodes read it from the log (RETAIN-14).
+     *
+     * @param tab any tab of the signer, so that strangers cannot fill the log
+     */
+    record Acknowledge(long tab, List<Long> requests) implements MarketCommand, Act {
+        public Acknowledge {
+            requests = List.copyOf(requests);
+        }
+    }
 
     /** The provider does not answer, which costs nobody anything. */
     record Decline(long request, Bytes reason) implements MarketCommand, Act {}

@@ -41,6 +41,10 @@ record MarketHandler(MarketState state, Context context) {
             return ifAsked(decline.request(), decline.reason(), request -> decline(decline, request));
         } else if (command instanceof MarketCommand.Join join) {
             return ifLocked(join, stake -> join(join.offer(), stake));
+        } else if (command instanceof MarketCommand.Raise raise) {
+            return ifLocked(raise, this::raise);
+        } else if (command instanceof MarketCommand.Acknowledge stored) {
+            return unless(RulesFeature.FAST_SALES.unlessEnacted(context.law()), () -> acknowledge(stored));
         } else if (command instanceof MarketCommand.Offer offer) {
             return unless(offer.offer().unfit(), () -> ifProvider(provider -> offer(offer.offer(), provider)));
         } else if (command instanceof MarketCommand.Leave) {
@@ -88,9 +92,11 @@ record MarketHandler(MarketState state, Context context) {
 
     private Decision<MarketEvent> ifProvider(Function<MarketProvider, Decision<MarketEvent>> then) {
         MarketProvider provider = state.providers().get(signer());
-        return provider == null
-                ? Decision.refuse(Code.NOT_A_MEMBER, "you have no stake in this market", "join with market serve")
-                : then.apply(provider);
+        return provider == null ? noStake() : then.apply(provider);
+    }
+
+    private static Decision<MarketEvent> noStake() {
+        return Decision.refuse(Code.NOT_A_MEMBER, "you have no stake in this market", "join with market serve");
     }
 
     private Decision<MarketEvent> ifOwnTab(long number, Function<MarketTab, Decision<MarketEvent>> then) {
@@ -176,8 +182,35 @@ record MarketHandler(MarketState state, Context context) {
                                 0,
                                 Amount.ZERO,
                                 ProviderHistory.NONE,
-                                terms().economy().map(economy -> FineLimit.NONE))))
+                                terms().economy().map(economy -> FineLimit.NONE),
+                                Optional.of(StakeRaises.NONE)
+                                        .filter(none -> RulesFeature.FAST_SALES.isEnacted(context.law())))))
                 .accepted();
+    }
+
+    private Decision<MarketEvent> raise(Backing more) {
+        MarketProvider provider = state.providers().get(more.owner());
+        if (provider == null) {
+            return noStake();
+        }
+        return provider.mayRaise()
+                ? next().record(new MarketEvent.Offered(
+                                more.owner(), provider.raising(new RaisedLock(more.lock(), more.amount()))))
+                        .accepted()
+                : Decision.refuse(
+                        Code.WRONG_PHASE,
+                        "the provider is away or leaving, or has raised its stake too often",
+                        "make an offer first, or leave and join with the larger stake");
+    }
+
+    private Decision<MarketEvent> acknowledge(MarketCommand.Acknowledge stored) {
+        if (stored.requests().isEmpty() || stored.requests().size() > MarketRules.MAX_ACKNOWLEDGED) {
+            return Decision.refuse(
+                    Code.INVALID_ARGUMENT,
+                    "the command names " + stored.requests().size() + " requests",
+                    "name 1 to " + MarketRules.MAX_ACKNOWLEDGED);
+        }
+        return ifOwnTab(stored.tab(), tab -> next().accepted());
     }
 
     /** The idle row that makes room in a full table for a larger amount. */

@@ -5,8 +5,10 @@ import computer.autonet.base.Hash;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.law.SilenceFine;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A provider's position in a market.
@@ -16,6 +18,7 @@ import java.util.function.UnaryOperator;
  * @param open requests that are not yet settled, and trials
  * @param exposure the cost of those, which the stake may have to refund
  * @param fineLimit present in a market with an economy
+ * @param raises present if it joined or raised its stake under rules version 7 or later; {@code stake} includes them
  */
 public record MarketProvider(
         MarketOffer offer,
@@ -27,14 +30,60 @@ public record MarketProvider(
         int open,
         Amount exposure,
         ProviderHistory history,
-        Optional<FineLimit> fineLimit) {
+        Optional<FineLimit> fineLimit,
+        Optional<StakeRaises> raises) {
 
     /** MARKET-04: the most that one more request may cost. */
     public Amount room() {
         Amount half = stake.share(1, 2);
-        return status == ProviderStatus.ACTIVE && pending < offer.capacity() && open < MarketRules.MAX_OPEN
+        return status == ProviderStatus.ACTIVE && pending < offer.capacity() && open < maxOpen()
                 ? half.minus(half.min(exposure))
                 : Amount.ZERO;
+    }
+
+    /** MARKET-39: the most unsettled requests. The stake pays for their rows in the state, at the rate of the default minimum. */
+    public int maxOpen() {
+        return raises.isEmpty()
+                ? MarketRules.MAX_OPEN
+                : Math.max(
+                        MarketRules.MAX_OPEN,
+                        Math.min(MarketRules.MAX_STAKED_OPEN, MarketOffer.unitsFor(stake, MarketRules.STAKE_PER_OPEN)));
+    }
+
+    /** The numbers of all locks of its stake. */
+    public List<Long> locks() {
+        return Stream.concat(Stream.of(lock), raised().locks().stream().map(RaisedLock::lock))
+                .toList();
+    }
+
+    /** Whether {@link MarketCommand.Raise} would be accepted. */
+    public boolean mayRaise() {
+        return status == ProviderStatus.ACTIVE && !raised().isFull();
+    }
+
+    /** This position as it would be with another stake, for a buyer that counts only the certified part. */
+    public MarketProvider withStake(Amount counted) {
+        return new MarketProvider(
+                offer, status, root, lock, counted, pending, open, exposure, history, fineLimit, raises);
+    }
+
+    StakeRaises raised() {
+        return raises.orElse(StakeRaises.NONE);
+    }
+
+    MarketProvider raising(RaisedLock added) {
+        return new MarketProvider(
+                offer,
+                status,
+                root,
+                lock,
+                stake.plus(added.amount()),
+                pending,
+                open,
+                exposure,
+                history,
+                fineLimit,
+                Optional.of(raised().plus(added)));
     }
 
     /** A share of the stake, but nothing that refunds may need. */
@@ -59,17 +108,17 @@ public record MarketProvider(
     }
 
     MarketProvider with(MarketOffer next, ProviderStatus now) {
-        return new MarketProvider(next, now, root, lock, stake, pending, open, exposure, history, fineLimit);
+        return new MarketProvider(next, now, root, lock, stake, pending, open, exposure, history, fineLimit, raises);
     }
 
     MarketProvider holding(Amount cost) {
         return new MarketProvider(
-                offer, status, root, lock, stake, pending, open + 1, exposure.plus(cost), history, fineLimit);
+                offer, status, root, lock, stake, pending, open + 1, exposure.plus(cost), history, fineLimit, raises);
     }
 
     MarketProvider releasing(Amount cost) {
         return new MarketProvider(
-                offer, status, root, lock, stake, pending, open - 1, exposure.minus(cost), history, fineLimit);
+                offer, status, root, lock, stake, pending, open - 1, exposure.minus(cost), history, fineLimit, raises);
     }
 
     MarketProvider counting(int morePending, ProviderHistory outcome) {
@@ -83,7 +132,8 @@ public record MarketProvider(
                 open,
                 exposure,
                 history.plus(outcome),
-                fineLimit);
+                fineLimit,
+                raises);
     }
 
     MarketProvider penalized(Amount lost) {
@@ -97,11 +147,12 @@ public record MarketProvider(
                 open,
                 exposure,
                 history,
-                fineLimit);
+                fineLimit,
+                raises.map(locks -> locks.less(lost)));
     }
 
     MarketProvider withFineLimit(UnaryOperator<FineLimit> change) {
         return new MarketProvider(
-                offer, status, root, lock, stake, pending, open, exposure, history, fineLimit.map(change));
+                offer, status, root, lock, stake, pending, open, exposure, history, fineLimit.map(change), raises);
     }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.market;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -44,6 +45,14 @@ public final class MarketRules implements Rules<MarketState, MarketCommand, Mark
 
     /** Unsettled requests of one provider. */
     static final int MAX_OPEN = 10_000;
+
+    /** MARKET-39: a larger stake allows one for each {@link #STAKE_PER_OPEN}, up to this many. */
+    public static final int MAX_STAKED_OPEN = 100_000;
+
+    static final Amount STAKE_PER_OPEN = Amount.parseTokens("0.01");
+
+    /** Requests in one {@link MarketCommand.Acknowledge}. */
+    public static final int MAX_ACKNOWLEDGED = 1_000;
 
     static final int MAX_DEBTS = 200;
 

@@ -113,7 +113,8 @@ final class MarketTransition {
     private MarketTransition continueLeaving(Hash address) {
         MarketProvider provider = Tables.at(state.providers(), address);
         if (provider.status() == ProviderStatus.LEAVING && provider.open() == 0) {
-            record(new MarketEvent.Left(address)).release(address, provider.lock());
+            record(new MarketEvent.Left(address));
+            provider.locks().forEach(lock -> release(address, lock));
         }
         return this;
     }
@@ -132,7 +133,7 @@ final class MarketTransition {
             MarketProvider provider = Tables.at(state.providers(), address);
             Amount charge =
                     provider.fine(context.law(), row.getKey(), row.getValue().cost());
-            pay(address, provider.lock(), List.of(toTreasury(charge)));
+            payFromStake(address, provider, List.of(toTreasury(charge)));
             conclude(
                     row.getValue(),
                     new MarketEvent.Missed(row.getKey(), address, charge),
@@ -221,9 +222,9 @@ final class MarketTransition {
         Amount fees = withheld
                 ? trial.fees().orElseThrow().min(provider.penalty(context.law(), Parameter.FORGERY_SLASH))
                 : Amount.ZERO;
-        pay(
+        payFromStake(
                 trial.provider(),
-                provider.lock(),
+                provider,
                 List.of(
                         new Payment(trial.buyer(), refund),
                         new Payment(trial.challenger(), reward.plus(fees)),
@@ -316,6 +317,10 @@ final class MarketTransition {
 
     private Payment toTreasury(Amount amount) {
         return new Payment(context.genesis().treasury().address(), amount);
+    }
+
+    private void payFromStake(Hash owner, MarketProvider provider, List<Payment> payments) {
+        provider.raised().divide(payments, provider.lock()).forEach((lock, parts) -> pay(owner, lock, parts));
     }
 
     private void pay(Hash owner, long lock, List<Payment> payments) {

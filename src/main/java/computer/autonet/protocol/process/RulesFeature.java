@@ -31,6 +31,7 @@ public enum RulesFeature {
     DRAWABLE_MEMBERS(3, "a check that a member can be drawn"),
     EXCUSED_JURORS(5, "the protection of outvoted jurors in a challenge"),
     FAIR_REPORTS(6, "a report that is free if it is upheld"),
+    FAST_SALES(7, "a raise of a provider's stake, or an acknowledgement of answers"),
     FEDERATIONS(3, "a federation"),
     FUNCTION_MARKETS(5, "a market for a function or with payloads in blobs"),
     HEAD_START(4, "a head start for solvers"),

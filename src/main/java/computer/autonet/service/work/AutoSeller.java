@@ -23,7 +23,7 @@ import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.protocol.market.ProviderStatus;
 import computer.autonet.protocol.process.Code;
-import computer.autonet.protocol.storage.Allowance;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.service.batch.DefaultPrice;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -40,8 +40,8 @@ final class AutoSeller implements AutoCloseable {
     /** More would only divide the same processor. */
     private static final int MAX_MARKETS = 2;
 
-    /** Two buyers can each have one piece running and one waiting. */
-    private static final int CAPACITY = 4;
+    /** What one buyer needs in flight for 50,000 rows a second at a round trip of 40 ms. A slow machine gets two from each buyer. */
+    private static final int CAPACITY = 16;
 
     /** A busy market changes all the time, so a known one is read only this often. */
     private static final long REVIEW_MILLIS = 10_000;
@@ -52,9 +52,6 @@ final class AutoSeller implements AutoCloseable {
     private static final long PAUSE_MILLIS = 60_000;
     private static final long LONGEST_PAUSE_MILLIS = 6 * 3_600_000;
     private static final int MAX_REMEMBERED = 4_096;
-
-    /** Half of a node's default daily quota (BLOB-08). The rest is for training. */
-    private static final long UPLOAD_BYTES_PER_ATN = 32L << 20;
 
     /** What keeps this machine out of a market. */
     private static final class Hold {
@@ -89,8 +86,6 @@ final class AutoSeller implements AutoCloseable {
     private long nextReviewMillis;
     private long nextSearchMillis;
     private long pausedUntilMillis;
-    private Allowance uploads = Allowance.NONE;
-    private long uploadsPerDay;
 
     AutoSeller(
             NetworkClient client,
@@ -126,7 +121,6 @@ final class AutoSeller implements AutoCloseable {
         if (now >= nextResumeMillis) {
             AccountState account =
                     await(client.live().accept(Risk.RECEIPT).account(address)).state();
-            uploadsPerDay = Allowance.ofDay(account.total(), UPLOAD_BYTES_PER_ATN);
             resume(account);
             nextResumeMillis = now + AutoJoiner.IDLE.toMillis();
         }
@@ -135,8 +129,8 @@ final class AutoSeller implements AutoCloseable {
         }
         if (now >= nextReviewMillis) {
             nextReviewMillis = now + REVIEW_MILLIS;
-            limitUploads(now);
             served.forEach(this::review);
+            served.forEach(this::raiseStake);
             contended = false;
         } else if (!stopped && (isBusy() || now < nextSearchMillis)) {
             // A machine with work need not hurry to find more.
@@ -167,12 +161,14 @@ final class AutoSeller implements AutoCloseable {
 
     /** A stake from before a restart gets requests, so it needs a provider or must leave. Other courts' and confidential markets are left alone. */
     private void resume(AccountState account) {
-        for (Lock lock : account.locks().values()) {
-            if (StakeBudget.isProviderStake(lock) && !served.containsKey(lock.holder())) {
-                var market = new MarketClient(client, lock.holder());
-                resume(new Listed(market, market.state()));
-            }
-        }
+        account.locks().values().stream()
+                .filter(StakeBudget::isProviderStake)
+                .map(Lock::holder)
+                .distinct()
+                .filter(id -> !served.containsKey(id))
+                .map(id -> new MarketClient(client, id))
+                .toList()
+                .forEach(market -> resume(new Listed(market, market.state())));
     }
 
     private void resume(Listed listed) {
@@ -292,15 +288,27 @@ final class AutoSeller implements AutoCloseable {
         print("left", id, why + "; the stake returns after the last challenge window");
     }
 
-    /** Prices count no bytes, so a function with large outputs could use up the key's quota. */
-    private void limitUploads(long now) {
-        long bytes = served.values().stream()
-                .mapToLong(ServedMarket::takeAnswerBytes)
-                .sum();
-        long left = uploads.left(uploadsPerDay, now);
-        uploads = uploads.take(Math.min(bytes, left), uploadsPerDay, now).orElse(uploads);
-        if (bytes > left) {
-            pause(60 * PAUSE_MILLIS, "answers have used half of this key's daily quota");
+    /** SELL-10. */
+    private void raiseStake(ProcessId id, ServedMarket market) {
+        List<Amount> wanted = market.provider().wantedRaises();
+        if (wanted.isEmpty() || stopped || !RulesFeature.FAST_SALES.isEnacted(await(client.law()))) {
+            return;
+        }
+        // Under the market's own id, the budget would take the present stake for the new one.
+        ProcessId grant = ProcessId.created(id.kind(), id, 0, 0);
+        try {
+            for (Amount amount : wanted) {
+                if (stakes.ifGranted(grant, key, amount, () -> market.provider().raise(amount))) {
+                    print("in", id, "added " + amount.brief() + " ATN to the stake, to sell faster");
+                    return;
+                }
+            }
+            say(
+                    "in",
+                    id,
+                    "the stake limits sales, and --max-stake or the balance allows no more until answers are paid");
+        } catch (RefusedException e) {
+            say("in", id, "the stake was not raised: " + e.getMessage());
         }
     }
 

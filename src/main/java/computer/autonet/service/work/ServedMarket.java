@@ -150,8 +150,8 @@ final class ServedMarket implements AutoCloseable {
         return contended && nowMillis - joinedMillis >= TURN_MILLIS ? Optional.of(Ending.DISPLACED) : Optional.empty();
     }
 
-    long takeAnswerBytes() {
-        return provider.takeAnswerBytes();
+    InferenceProvider provider() {
+        return provider;
     }
 
     void leave() {

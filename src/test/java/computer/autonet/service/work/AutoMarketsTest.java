@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,34 @@ class AutoMarketsTest {
                         net.court,
                         market.id(),
                         LoggedRequest.read(market, request).challenge(market, BUYER));
+    }
+
+    @Test
+    void sell10Market38ASellerRaisesItsStakeWithinItsLimitAndGetsAllOfItBack() {
+        SellingNetwork.Machine limited = net.worker(1, "320", HONEST);
+        MarketClient market = net.market();
+        MarketBuyer buyer = MarketBuyer.open(market, BUYER, Amount.ofTokens(200));
+        net.run(20);
+        Supplier<Amount> stake =
+                () -> Tables.at(market.state().providers(), limited.address()).stake();
+        buyer.ask(new byte[1], 3_000_000);
+        net.run(20);
+        assertThat(stake.get()).as("with room to spare").isEqualTo(Amount.ofTokens(100));
+
+        for (int piece = 0; piece < 5; piece++) {
+            buyer.ask(new byte[1], 1_000_000);
+            net.run(20);
+        }
+        assertThat(stake.get()).isGreaterThan(Amount.ofTokens(160));
+        assertThat(limited.account().total().minus(limited.account().balance()))
+                .as("training keeps 100 ATN of the limit")
+                .isLessThanOrEqualTo(Amount.ofTokens(220));
+        assertThat(limited.printed.toString()).contains("added 50 ATN to the stake", "the stake limits sales");
+
+        buyer.close();
+        net.run(60);
+        net.network.elapse(1_000_000);
+        assertThat(limited.account().locks().values()).noneMatch(StakeBudget::isProviderStake);
     }
 
     @Test
