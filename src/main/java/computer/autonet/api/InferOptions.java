@@ -124,7 +124,7 @@ public final class InferOptions {
         return with(next -> next.providers = addresses);
     }
 
-    /** The share of the pieces to recompute, from 0 to 1. Default: 0.05. */
+    /** The share of the rows to recompute, from 0 to 1. Default: 30 to 300 rows of each provider, whatever the job's size. */
     public InferOptions check(double share) {
         return with(next -> {
             require(share >= 0 && share <= 1, "check is " + share, "give 0 to 1");

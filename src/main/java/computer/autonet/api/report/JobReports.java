@@ -12,6 +12,7 @@ import computer.autonet.service.batch.PurchaseSummary;
 import computer.autonet.service.batch.RowReuse;
 import computer.autonet.service.predict.PredictionOutput;
 import computer.autonet.terminal.output.Report;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -83,6 +84,7 @@ public final class JobReports {
                 .with("repeated", purchase.repeated())
                 .with("checked", purchase.checked())
                 .with("checked rows", purchase.checkedRows())
+                .with("max false share", purchase.maxFalseShare().map(JobReports::decimal))
                 .with("assurance", purchase.assurance())
                 .with(
                         "providers",
@@ -97,9 +99,16 @@ public final class JobReports {
     private static Report row(PurchaseSummary.Supplied part) {
         return new Report()
                 .with("provider", part.provider())
-                .with("rows", part.rows())
+                .with("rows", part.rows().rows())
                 .with("cost", part.cost())
-                .with("discarded", part.discarded());
+                .with("discarded", part.discarded())
+                .with("checked rows", part.rows().checked())
+                .with("max false share", Optional.of(decimal(part.rows().maxFalseShare())).filter(share -> !part.discarded()));
+    }
+
+    /** Never in scientific notation. */
+    private static BigDecimal decimal(double share) {
+        return BigDecimal.valueOf(share).stripTrailingZeros();
     }
 
     private static Report row(PurchaseSummary.PaidRequest paid) {
@@ -121,6 +130,8 @@ public final class JobReports {
                 .with("upload seconds", compared.uploadSeconds())
                 .with("download seconds", compared.downloadSeconds())
                 .withCost("cost", compared.cost())
+                .with("checked rows", compared.checkedRows())
+                .with("max false share", compared.maxFalseShare().map(JobReports::decimal))
                 .with("sooner", compared.localIsSooner() ? "local" : "network")
                 .with(
                         "advice",

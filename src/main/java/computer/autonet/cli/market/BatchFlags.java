@@ -74,7 +74,7 @@ public final class BatchFlags {
             names = "--check",
             paramLabel = "SHARE",
             description =
-                    "Recompute this share of the requests here, and each provider's first, and challenge a difference. Default: 5%% for a file.")
+                    "Recompute this share of the rows here, and challenge a difference. Default for a file: 30 to 300 rows of each provider.")
     @Nullable
     String check;
 

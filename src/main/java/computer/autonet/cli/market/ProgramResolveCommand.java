@@ -5,7 +5,6 @@ import computer.autonet.api.report.JobReports;
 import computer.autonet.base.Hash;
 import computer.autonet.cli.program.MessageOptions;
 import computer.autonet.cli.program.RemoteProgram;
-import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.port.market.ProgramLogs;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.program.ProgramState;
@@ -40,6 +39,8 @@ import picocli.CommandLine.Parameters;
             "Exit 1: the result differs from the host's."
         })
 public final class ProgramResolveCommand implements Callable<Integer> {
+    private static final long DEFAULT_CHECK = Law.WHOLE / 20;
+
     private final CliContext context;
 
     @Mixin
@@ -76,8 +77,8 @@ public final class ProgramResolveCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ProgramMapCommand.requireGas(gas, ProgramLogs.MAX_GAS);
-        // A job's first piece is always recomputed, and this job has no other. So the share becomes a probability.
-        long share = batch.check == null ? BatchPolicy.DEFAULT_CHECK : MarketCommands.share("--check", batch.check);
+        // A job always recomputes one row, and this job has no other. So the share becomes a probability.
+        long share = batch.check == null ? DEFAULT_CHECK : MarketCommands.share("--check", batch.check);
         batch.check = new SecureRandom().nextLong(Law.WHOLE) < share ? "100%" : "0%";
         BatchOrder order = batch.order(context, gateway);
         try (Session session = gateway.open(context.connector())) {

@@ -12,28 +12,32 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.LongPredicate;
 
 /**
- * Copies a journal's answers to the cache while the job runs (BATCH-14). A piece waits until all of its provider's sampled pieces up
- * to it have been recomputed, so a job that is killed leaves nothing that its own checks would have held back. The copying has a thread of its own, so that it delays no request.
+ * Copies a journal's answers to the cache while the job runs (BATCH-14). A piece waits until it is cleared, so a job that is
+ * killed leaves nothing that its own checks would have held back. The copying has a thread of its own, so that it delays no request.
  */
 public final class AnswerKeeper implements AutoCloseable {
     private final BatchJournal journal;
     private final RowSpool rows;
     private final AnswerCache cache;
+    private final long share;
     private final Map<Hash, Deque<BatchJournal.Bought>> waiting = new HashMap<>();
     private final ExecutorService copier = Executors.newSingleThreadExecutor(DaemonThreads.named("autonet-keeper"));
     private CompletableFuture<?> copied = CompletableFuture.completedFuture(true);
     private int seen;
 
-    public AnswerKeeper(BatchJournal journal, RowSpool rows, AnswerCache cache) {
+    /** {@code share} is that of the job's checks, in millionths. */
+    public AnswerKeeper(BatchJournal journal, RowSpool rows, AnswerCache cache, long share) {
+        this.share = share;
         this.journal = journal;
         this.rows = rows;
         this.cache = cache;
     }
 
-    /** Looks at what the journal has gained since the last call. */
-    public void update() {
+    /** Looks at what the journal has gained since the last call. {@code cleared} takes a request. */
+    public void update(LongPredicate cleared) {
         for (BatchJournal.Bought piece : journal.boughtFrom(seen)) {
             waiting.computeIfAbsent(piece.sent().provider(), key -> new ArrayDeque<>())
                     .add(piece);
@@ -44,21 +48,13 @@ public final class AnswerKeeper implements AutoCloseable {
             waiting.remove(provider);
         }
         for (Deque<BatchJournal.Bought> pieces : waiting.values()) {
-            while (!pieces.isEmpty() && (!pieces.getFirst().sent().sampled() || journal.isChecked(pieces.getFirst()))) {
-                BatchJournal.Bought piece = pieces.removeFirst();
-                keep(piece, piece.sent().share());
+            while (!pieces.isEmpty() && cleared.test(pieces.getFirst().request())) {
+                keep(pieces.removeFirst());
             }
         }
     }
 
-    /** The job is complete. What still waits was not checked as planned, and is kept as unchecked. */
-    public void finish() {
-        update();
-        waiting.values().forEach(pieces -> pieces.forEach(piece -> keep(piece, 0)));
-        waiting.clear();
-    }
-
-    private void keep(BatchJournal.Bought piece, long share) {
+    private void keep(BatchJournal.Bought piece) {
         if (cache.isEnabled()) {
             var source = new AnswerCache.Source(piece.sent().provider(), journal.isChecked(piece) ? Law.WHOLE : share);
             copied = copied.thenRunAsync(

@@ -13,7 +13,9 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -22,9 +24,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /** Records on disk what a job has asked, bought and checked (BATCH-07). Results stay on disk. Thread-safe. */
@@ -34,7 +37,10 @@ public final class BatchJournal implements AutoCloseable {
         UNPAID,
         BOUGHT,
         INVALID,
+        /** A whole piece, up to release 0.6. */
         CHECKED,
+        CHECKED_ROWS,
+        SECRET,
         BANNED,
         CHALLENGED,
         TAB,
@@ -47,13 +53,16 @@ public final class BatchJournal implements AutoCloseable {
      * A request that may have reached the market.
      *
      * @param slot a slot of the market's log that is not after the request
-     * @param share the probability, in millionths, with which it was {@code sampled} for a check
      */
-    public record Sent(Hash saltHash, Hash provider, RowRange rows, long slot, long share, boolean sampled) {}
+    public record Sent(Hash saltHash, Hash provider, RowRange rows, long slot) {}
 
     /** A paid answer. With {@code hasErrors}, one of its rows has an error for a result. */
     public record Bought(
-            Sent sent, long request, int units, Amount cost, Hash answer, boolean hasErrors, long position) {}
+            Sent sent, long request, int units, Amount cost, Hash answer, boolean hasErrors, long position) {
+        public int size() {
+            return (int) sent.rows.size();
+        }
+    }
 
     /** The tab of the latest run, and whether that run ended for lack of money. */
     public record Tab(long number, boolean spent) {}
@@ -65,12 +74,14 @@ public final class BatchJournal implements AutoCloseable {
     private final Map<Hash, Sent> unresolved = new LinkedHashMap<>();
     private final List<Bought> bought = new ArrayList<>();
     private final NavigableMap<Long, Long> invalidRows = new TreeMap<>();
-    private final Set<Long> checked = new HashSet<>();
+    private final Set<Long> checkedWhole = new HashSet<>();
+    private final Map<Long, BitSet> checked = new HashMap<>();
     private final Set<Hash> banned = new HashSet<>();
-    private final Set<Long> unchallenged = new TreeSet<>();
+    private final Map<Long, OptionalInt> unchallenged = new TreeMap<>();
     private final JournalFile file;
     private Optional<Tab> tab = Optional.empty();
     private Optional<Locks> locks = Optional.empty();
+    private Optional<Hash> secret = Optional.empty();
     private Amount cost = Amount.ZERO;
     private long extent;
     private boolean planned;
@@ -88,9 +99,7 @@ public final class BatchJournal implements AutoCloseable {
                         RecordBytes.hash(in),
                         RecordBytes.hash(in),
                         new RowRange(in.getLong(), in.getLong()),
-                        in.getLong(),
-                        in.getLong(),
-                        in.getLong() != 0);
+                        in.getLong());
                 unresolved.put(sent.saltHash, sent);
                 extent = Math.max(extent, sent.rows.to());
             }
@@ -110,11 +119,15 @@ public final class BatchJournal implements AutoCloseable {
             }
             case INVALID ->
                 invalidRows.put(ByteBuffer.wrap(RecordBytes.bytes(in)).getLong(), position);
-            case CHECKED -> checked.add(in.getLong());
+            case CHECKED -> checkedWhole.add(in.getLong());
+            case CHECKED_ROWS ->
+                checked.computeIfAbsent(in.getLong(), request -> new BitSet())
+                        .or(BitSet.valueOf(RecordBytes.bytes(in)));
+            case SECRET -> secret = Optional.of(RecordBytes.hash(in));
             case BANNED -> {
                 banned.add(RecordBytes.hash(in));
                 if (in.hasRemaining()) {
-                    unchallenged.add(in.getLong());
+                    unchallenged.put(in.getLong(), in.hasRemaining() ? OptionalInt.of((int) in.getLong()) : OptionalInt.empty());
                 }
             }
             case CHALLENGED -> unchallenged.remove(in.getLong());
@@ -143,9 +156,7 @@ public final class BatchJournal implements AutoCloseable {
                 .put(sent.provider.bytes())
                 .put(sent.rows.from())
                 .put(sent.rows.to())
-                .put(sent.slot)
-                .put(sent.share)
-                .put(sent.sampled ? 1 : 0));
+                .put(sent.slot));
     }
 
     void addUnpaid(Hash saltHash) {
@@ -175,12 +186,29 @@ public final class BatchJournal implements AutoCloseable {
                 .put(error.remedy()));
     }
 
-    void addChecked(long request) {
-        append(entry(Entry.CHECKED).put(request));
+    /** The secret of the job's sample, which its first run draws. */
+    synchronized Hash secret(RandomGenerator random) {
+        if (secret.isEmpty()) {
+            byte[] drawn = new byte[Hash.SIZE];
+            random.nextBytes(drawn);
+            append(entry(Entry.SECRET).put(Bytes.of(drawn)));
+        }
+        return secret.orElseThrow();
     }
 
-    void addBanned(Hash provider, long request) {
-        append(entry(Entry.BANNED).put(provider.bytes()).put(request));
+    synchronized Optional<Hash> secret() {
+        return secret;
+    }
+
+    /** Records rows of a piece that this machine has recomputed, and found true. */
+    void addChecked(long request, BitSet rows) {
+        append(entry(Entry.CHECKED_ROWS).put(request).put(Bytes.of(rows.toByteArray())));
+    }
+
+    void addBanned(Hash provider, long request, OptionalInt row) {
+        RecordBytes entry = entry(Entry.BANNED).put(provider.bytes()).put(request);
+        row.ifPresent(entry::put);
+        append(entry);
     }
 
     /** Bans a provider that was found false outside this job, so there is nothing to challenge. */
@@ -212,9 +240,9 @@ public final class BatchJournal implements AutoCloseable {
         append(entry(Entry.CHALLENGED).put(request));
     }
 
-    /** The requests that caused a ban, and whose challenge has no recorded outcome. */
-    synchronized List<Long> unchallenged() {
-        return List.copyOf(unchallenged);
+    /** The requests that caused a ban, and whose challenge has no recorded outcome, with their false rows. */
+    synchronized Map<Long, OptionalInt> unchallenged() {
+        return new TreeMap<>(unchallenged);
     }
 
     public void setLocks(Locks planned) {
@@ -250,14 +278,34 @@ public final class BatchJournal implements AutoCloseable {
                 .toList();
     }
 
-    public synchronized boolean isChecked(Bought piece) {
-        return checked.contains(piece.request);
+    /** The indexes of a piece's rows that were recomputed. */
+    public synchronized BitSet checkedRows(Bought piece) {
+        var rows = new BitSet();
+        if (checkedWhole.contains(piece.request)) {
+            rows.set(0, piece.size());
+        } else if (checked.containsKey(piece.request)) {
+            rows.or(checked.get(piece.request));
+        }
+        return rows;
+    }
+
+    /** Whether all of its rows were recomputed. */
+    boolean isChecked(Bought piece) {
+        return checkedRows(piece).cardinality() == piece.size();
     }
 
     /** The number of distinct rows in the kept answers that were recomputed. */
     public long checkedRows() {
         var rows = new RowRanges();
-        kept().stream().filter(this::isChecked).forEach(piece -> rows.add(piece.sent.rows));
+        for (Bought piece : kept()) {
+            long from = piece.sent.rows.from();
+            BitSet recomputed = checkedRows(piece);
+            for (int start = recomputed.nextSetBit(0); start >= 0; ) {
+                int end = recomputed.nextClearBit(start);
+                rows.add(new RowRange(from + start, from + end));
+                start = recomputed.nextSetBit(end);
+            }
+        }
         return rows.size();
     }
 

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
  * never which kind it is.
  *
  * @param usualPrice that of the workers that may still join the market; empty if the buyer has chosen the market or the providers
- * @param check the share of pieces to recompute, in millionths; if empty, the default
+ * @param check the share of rows to recompute, in millionths; if empty, the default sample
  * @param pieceMillis the intended time of a piece, of which all other waits are multiples
  * @param modelMillis stands for that time in the waits for a large model, if it is longer
  */
@@ -23,7 +23,11 @@ public record BatchPolicy(
         boolean keepGoing,
         long pieceMillis,
         long modelMillis) {
-    public static final long DEFAULT_CHECK = Law.WHOLE / 20;
+    /** The least share, which stands for the default sample: that adds a fixed number of each provider's rows. */
+    public static final long DEFAULT_CHECK = 1;
+
+    /** BATCH-14: from this share on, checked answers serve a job with the default sample. */
+    private static final long AMPLE_CHECK = Law.WHOLE / 20;
 
     /** BATCH-02: the multiple of the usual price that a job pays at most, unless it has its own limit. */
     static final int USUAL_PRICE_FACTOR = 10;
@@ -85,6 +89,11 @@ public record BatchPolicy(
 
     public long share() {
         return check.orElse(DEFAULT_CHECK);
+    }
+
+    /** BATCH-14: whether answers that were checked at one share serve a job that asks for another. */
+    public static boolean satisfies(long checked, long wanted) {
+        return checked == wanted || checked >= (wanted == DEFAULT_CHECK ? AMPLE_CHECK : wanted);
     }
 
     public boolean challenges() {

@@ -2,17 +2,19 @@ package computer.autonet.engine.batch;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.CodedException;
-import computer.autonet.base.Hash;
 import computer.autonet.engine.market.AnswerExaminer;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.Pieces;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.Interruptibly;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,21 +30,15 @@ import java.util.function.UnaryOperator;
 
 /** Computes pieces on this machine. It loads the function on first use. Thread-safe. */
 public final class LocalPieces implements AutoCloseable {
-    /** What a provider must have answered: an output with this hash and these units, or a decline for {@code invalid}. */
-    record Expected(Hash output, int units, Optional<CodedException> invalid) {
-        Optional<String> fault(BatchJournal.Bought piece) {
-            if (invalid.isPresent()) {
-                return Optional.of(
-                        "the request had to be declined (" + invalid.get().getMessage() + ")");
-            }
-            if (!output.equals(piece.answer())) {
-                return Optional.of("the model gives another answer");
-            }
-            return piece.units() > units
-                    ? Optional.of("it charges " + piece.units() + " units for " + units)
-                    : Optional.empty();
+    /** What is wrong with an answer. {@code row} is an index in its piece, and empty for a fault of the whole piece. */
+    record Fault(OptionalInt row, String problem) {
+        static Fault charging(long charged, long due) {
+            return new Fault(OptionalInt.empty(), "it charges " + charged + " units for " + due);
         }
     }
+
+    /** The results that a provider must have given and their units, or the reason for which it had to decline. */
+    private record Expected(List<Pieces.Row> results, int units, Optional<CodedException> invalid) {}
 
     private final RowSpool rows;
     private final PieceFormat format;
@@ -83,48 +79,77 @@ public final class LocalPieces implements AutoCloseable {
         return model;
     }
 
-    /** Whether the function is loaded, and its checks wait for the provider's answer. */
-    boolean checksInOnePass() {
-        return model.isDone()
-                && !model.isCompletedExceptionally()
-                && model.join().checksInOnePass();
-    }
-
     /**
-     * Cancelling the result stops the computation.
+     * Recomputes some rows of a piece, and its charge if they are all of them. Cancelling the result stops the computation.
      *
-     * @param claimed the provider's results, or none if it has declined; awaited only if the function {@link #checksInOnePass}
+     * @param claimed the provider's results for the whole piece
      */
-    CompletableFuture<Expected> expect(RowRange range, CompletionStage<Supplier<List<Pieces.Row>>> claimed) {
-        var result = new CompletableFuture<Expected>();
-        var unused = load().whenComplete((loaded, failure) -> {
-            if (checksInOnePass()) {
-                claimed.thenAccept(results -> submit(
-                        result, cancelled -> expected(range, Optional.of(Pieces.answer(results.get())), cancelled)));
-            } else {
-                submit(result, cancelled -> expected(range, Optional.empty(), cancelled));
+    CompletableFuture<Optional<Fault>> check(
+            RowRange piece, BitSet drawn, Supplier<List<Pieces.Row>> claimed, int charged) {
+        return submit(cancelled -> {
+            List<Integer> indexes = drawn.stream().boxed().toList();
+            List<BatchRow> inputs = inputs(piece, indexes);
+            List<Pieces.Row> claims = indexes.stream().map(claimed.get()::get).toList();
+            Expected all = expected(inputs, claims, cancelled);
+            if (all.results.equals(claims)) {
+                return indexes.size() == piece.size() && charged > all.units
+                        ? Optional.of(Fault.charging(charged, all.units))
+                        : Optional.empty();
             }
+            // One false row can spoil the results of the others, and a juror gets one row alone.
+            for (int i = 0; i < claims.size(); i++) {
+                if (all.results.isEmpty() || !all.results.get(i).equals(claims.get(i))) {
+                    List<Pieces.Row> claim = claims.subList(i, i + 1);
+                    Expected one = claims.size() == 1 ? all : expected(inputs.subList(i, i + 1), claim, cancelled);
+                    if (!one.results.equals(claim)) {
+                        return Optional.of(new Fault(
+                                OptionalInt.of(indexes.get(i)),
+                                one.invalid
+                                        .map(e -> "the request had to be declined (" + e.getMessage() + ")")
+                                        .orElse("the model gives another answer")));
+                    }
+                }
+            }
+            return Optional.empty();
         });
-        return result;
     }
 
-    private Expected expected(RowRange range, Optional<Bytes> claimed, BooleanSupplier cancelled) {
+    private List<BatchRow> inputs(RowRange piece, List<Integer> indexes) {
+        return indexes.size() == piece.size()
+                ? inputs(piece)
+                : indexes.stream().map(index -> rows.get(piece.from() + index)).toList();
+    }
+
+    private List<BatchRow> inputs(RowRange range) {
+        List<BatchRow> inputs = new ArrayList<>();
+        rows.iterator(range).forEachRemaining(inputs::add);
+        return inputs;
+    }
+
+    /** Why a provider has to decline these rows, if it has to. */
+    CompletableFuture<Optional<CodedException>> invalid(RowRange range) {
+        return submit(cancelled -> expected(inputs(range), List.of(), cancelled).invalid);
+    }
+
+    private Expected expected(List<BatchRow> inputs, List<Pieces.Row> claims, BooleanSupplier cancelled) {
         try {
-            MarketModel.Output output = answer(range, claimed, cancelled);
-            return new Expected(Hash.digest(output.bytes().toArray()), output.units(), Optional.empty());
+            MarketModel.Output output = answer(
+                    format.request(inputs.stream().map(BatchRow::input).toList()),
+                    inputs.stream().mapToLong(BatchRow::maxUnits).sum(),
+                    model.join().checksInOnePass() ? Optional.of(Pieces.answer(claims)) : Optional.empty(),
+                    cancelled);
+            return new Expected(
+                    format.results(output.bytes(), inputs.size()).orElse(List.of()), output.units(), Optional.empty());
         } catch (MarketModel.InvalidRequestException e) {
             if (!AnswerExaminer.REQUEST_FAULTS.contains(e.code())) {
                 throw e;
             }
-            return new Expected(Hash.digest(""), 0, Optional.of(e));
+            return new Expected(List.of(), 0, Optional.of(e));
         }
     }
 
     public CompletableFuture<MarketModel.Output> compute(RowRange range) {
-        wanted.complete(true);
-        var result = new CompletableFuture<MarketModel.Output>();
-        submit(result, cancelled -> answer(range, Optional.empty(), cancelled));
-        return result;
+        return submit(cancelled -> answer(rows.request(range, format), rows.units(range), Optional.empty(), cancelled));
     }
 
     /** The results of all rows. The next piece is always under way, so that a batch never drains. Each goes to the cache at once. */
@@ -151,19 +176,21 @@ public final class LocalPieces implements AutoCloseable {
         });
     }
 
-    private <T> void submit(CompletableFuture<T> result, Function<BooleanSupplier, T> work) {
-        var unused = result.completeAsync(() -> work.apply(() -> closed || result.isDone()), pool);
+    private <T> CompletableFuture<T> submit(Function<BooleanSupplier, T> work) {
+        wanted.complete(true);
+        var result = new CompletableFuture<T>();
+        return result.completeAsync(() -> work.apply(() -> closed || result.isDone()), pool);
     }
 
-    private MarketModel.Output answer(RowRange range, Optional<Bytes> claimed, BooleanSupplier cancelled) {
+    private MarketModel.Output answer(
+            Bytes request, long maxUnits, Optional<Bytes> claimed, BooleanSupplier cancelled) {
         MarketModel loaded = model.join();
         Supplier<MarketModel.Output> work = () -> {
             if (cancelled.getAsBoolean()) {
                 throw new CancellationException();
             }
             MarketModel own = loaded.forBuyer("local");
-            Bytes request = rows.request(range, format);
-            int units = Math.toIntExact(rows.units(range));
+            int units = Math.toIntExact(maxUnits);
             return claimed.map(answer -> own.recompute(request, units, answer, cancelled))
                     .orElseGet(() -> own.answer(request, units, cancelled));
         };

@@ -2,41 +2,47 @@ package computer.autonet.engine.batch;
 
 import computer.autonet.base.CodedException;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Tables;
 import computer.autonet.client.RefusedException;
+import computer.autonet.port.market.AnswerUnits;
 import computer.autonet.port.market.Pieces;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Code;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.IntToDoubleFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** Recomputes a job's sample, challenges false answers and bans their providers (BATCH-05, BATCH-06). Runs on the job's loop. */
 final class PieceAudit {
-    /**
-     * A recomputation. It starts when its piece is sent, so that little is left to check after the last answer. One that takes a
-     * single pass over the {@code claimed} results waits for them.
-     */
-    record Started(
-            PieceChecks.Check check,
-            CompletableFuture<Supplier<List<Pieces.Row>>> claimed,
-            CompletableFuture<LocalPieces.Expected> expected) {}
-
     private final PieceBuyer.Job job;
+    private final BatchJournal journal;
     private final PieceMarket market;
     private final BatchLoop loop;
     private final PieceScheduler scheduler;
-    private final PieceSampler sampler;
+    private final JobSample sample;
     private final PieceChecks checks;
+    private final double share;
+    private final double unitsPerRow;
+    private final Map<Long, BatchJournal.Bought> pieces = new HashMap<>();
 
-    /** The providers of which a sampled piece has been answered. */
-    private final Set<Hash> known = new HashSet<>();
+    /** The unfinished checks, with their providers. */
+    private final Map<CompletableFuture<?>, Hash> running = new HashMap<>();
 
-    private final boolean enabled;
+    /** The providers with a challenge that the court has not refused. A second one would cost fees, and deter no more. */
+    private final Set<Hash> accused = new HashSet<>();
+
     private int awaited;
     private Optional<RefusedException> fault = Optional.empty();
     private Optional<RowFailedException> failedRow;
@@ -47,95 +53,152 @@ final class PieceAudit {
         this.market = market;
         this.loop = loop;
         this.scheduler = scheduler;
-        sampler = new PieceSampler(job.policy().share(), random);
-        checks = new PieceChecks(market.terms().windowMillis(), job.policy().share());
-        enabled = job.policy().share() > 0;
-        failedRow = job.journal().firstInvalid();
+        journal = job.journal();
+        share = (double) job.policy().share() / Law.WHOLE;
+        unitsPerRow = (double) job.rows().units(job.rows().all()) / job.rows().count();
+        sample = new JobSample(journal.secret(random), job.policy().share() == BatchPolicy.DEFAULT_CHECK);
+        checks = new PieceChecks(market.terms().windowMillis(), share);
+        failedRow = journal.firstInvalid();
     }
 
-    /** Decides on a piece that is about to be sent. */
-    Optional<Started> sample(PieceScheduler.Piece piece) {
-        if (checks.mayPause(scheduler.meanRate())) {
-            // A pause shows that an earlier piece was sampled, which would give away the rest of its block.
-            sampler.restart();
-        }
-        return enabled && (!known.contains(piece.provider()) || sampler.choose())
-                ? Optional.of(start(piece.provider(), piece.rows()))
-                : Optional.empty();
+    /** BATCH-07: files an earlier run's challenges, and draws its sample again. */
+    void resume() {
+        journal.unchallenged().forEach((request, row) -> file(request, row, filing -> {}));
+        journal.kept().forEach(this::add);
+        checkAll(sample.required(progress()));
     }
 
-    /** Keeps an earlier run's decision, unless that run checked a smaller share. */
-    Optional<Started> resample(BatchJournal.Sent sent) {
-        boolean chosen = sent.sampled()
-                || (sent.share() < job.policy().share() && (!known.contains(sent.provider()) || sampler.choose()));
-        return enabled && chosen ? Optional.of(start(sent.provider(), sent.rows())) : Optional.empty();
+    /** Draws from a new answer. */
+    void review(BatchJournal.Bought piece) {
+        add(piece);
+        checkAll(sample.required(progress()));
     }
 
-    private Started start(Hash provider, RowRange rows) {
-        var claimed = new CompletableFuture<Supplier<List<Pieces.Row>>>();
-        long sent = job.clock().getAsLong();
-        CompletableFuture<Long> answered =
-                claimed.thenApply(results -> job.clock().getAsLong());
-        var started = new Started(
-                checks.begin(provider, job.rows().units(rows)),
-                claimed,
-                job.local().expect(rows, claimed));
-        loop.when(
-                started.expected,
-                result -> checks.computed(
-                        started.check.units(),
-                        job.local().checksInOnePass() ? answered.getNow(sent) : sent,
-                        job.clock().getAsLong()),
-                failure -> {});
-        return started;
-    }
-
-    void cancel(Started started) {
-        started.expected.cancel(false);
-        checks.end(started.check);
-    }
-
-    void resume(BatchJournal.Bought piece) {
-        if (job.journal().isChecked(piece)) {
-            known.add(piece.sent().provider());
-            accept(piece);
-        } else {
-            review(piece, resample(piece.sent()));
+    /** Draws about a second of further checks, if this machine has time for them. */
+    void extend() {
+        boolean waiting = progress() < 1 && !scheduler.openPieces().isEmpty();
+        if (isIdle() && failedRow().isEmpty() && (waiting || checks.busyMillis() < JobSample.GRACE_MILLIS)) {
+            checkAll(sample.further(progress(), (int) (checks.unitsPerSecond() / unitsPerRow)));
         }
     }
 
-    /** An error that would end the job is always recomputed, or any provider could end it. */
-    void review(BatchJournal.Bought piece, Optional<Started> sampled) {
+    private double progress() {
+        return (double) scheduler.doneRows() / job.rows().count();
+    }
+
+    private void add(BatchJournal.Bought piece) {
         Hash provider = piece.sent().provider();
-        if (job.journal().banned().contains(provider)) {
-            sampled.ifPresent(this::cancel);
+        if (journal.banned().contains(provider)) {
             return;
         }
-        if (sampled.isEmpty() && !(enabled && piece.hasErrors() && !job.policy().keepGoing())) {
-            accept(piece);
+        BitSet drawn = share > 0 ? draw(piece) : new BitSet();
+        OptionalInt error = endingError(piece);
+        if (share > 0 && error.isPresent() && !journal.checkedRows(piece).get(error.getAsInt())) {
+            // Otherwise any provider could end the job.
+            drawn.set(error.getAsInt());
+        }
+        Runnable passed = () -> error.ifPresent(row -> fail(
+                piece.sent().rows().from() + row,
+                journal.answeredRows(piece).get(row).failure()));
+        if (journal.banned().contains(provider)) {
             return;
         }
-        known.add(provider);
-        await(
-                sampled.orElseGet(() -> start(provider, piece.sent().rows())),
-                () -> job.journal().answeredRows(piece),
-                expected -> expected.fault(piece)
-                        .ifPresentOrElse(found -> reject(provider, piece.request(), "ANSWER_FALSE", found), () -> {
-                            job.journal().addChecked(piece.request());
-                            accept(piece);
-                        }));
+        if (drawn.isEmpty()) {
+            passed.run();
+        } else {
+            check(piece, drawn, passed);
+        }
+        checks.answered(provider, piece.request(), piece.cost());
     }
 
-    private void accept(BatchJournal.Bought piece) {
-        if (piece.hasErrors() && !job.policy().keepGoing()) {
-            long row = piece.sent().rows().from();
-            for (RowResult result : job.journal().results(piece)) {
-                if (result.error().isPresent()) {
-                    fail(row, result.error().get());
-                }
-                row++;
-            }
+    /** The first row of a piece whose error would end the job. */
+    private OptionalInt endingError(BatchJournal.Bought piece) {
+        if (!piece.hasErrors() || job.policy().keepGoing()) {
+            return OptionalInt.empty();
         }
+        List<Pieces.Row> results = journal.answeredRows(piece);
+        return IntStream.range(0, results.size())
+                .filter(row -> results.get(row).failed())
+                .findFirst();
+    }
+
+    /** The rows to recompute at once. An answer that charges more than its results count is rejected instead. */
+    private BitSet draw(BatchJournal.Bought piece) {
+        Hash provider = piece.sent().provider();
+        boolean first = !sample.knows(provider);
+        RowSampler sampler = sample.of(provider);
+        pieces.put(piece.request(), piece);
+        double deterrent = checks.deterrent(provider, piece.cost());
+        if (job.format().unit() == PieceFormat.Unit.GAS) {
+            // Only a whole piece shows what it may charge.
+            boolean whole = first || sampler.drawsWhole(piece.request(), deterrent);
+            BitSet drawn = draw(sampler, piece, row -> whole ? 1 : share);
+            if (whole && !drawn.isEmpty()) {
+                drawn.set(0, piece.size());
+            }
+            return drawn;
+        }
+        long[] units = units(piece);
+        long counted = LongStream.of(units).sum();
+        if (piece.units() > counted) {
+            reject(provider, piece.request(), "ANSWER_FALSE", LocalPieces.Fault.charging(piece.units(), counted));
+            return new BitSet();
+        }
+        double perUnit = deterrent / Math.max(1, piece.units());
+        BitSet drawn = draw(sampler, piece, row -> Math.max(share, perUnit * units[row]));
+        if (first) {
+            sampler.fill(1, 1).forEach(row -> drawn.set(row.index()));
+        }
+        return drawn;
+    }
+
+    private BitSet draw(RowSampler sampler, BatchJournal.Bought piece, IntToDoubleFunction probability) {
+        return sampler.add(piece.request(), piece.size(), probability, journal.checkedRows(piece));
+    }
+
+    /** What each row costs, if its result is true. */
+    private long[] units(BatchJournal.Bought piece) {
+        return job.format().unit() == PieceFormat.Unit.TOKEN
+                ? journal.answeredRows(piece).stream()
+                        .mapToLong(row -> AnswerUnits.count(true, List.of(row)))
+                        .toArray()
+                : LongStream.generate(() -> 1).limit(piece.size()).toArray();
+    }
+
+    private void checkAll(SortedMap<Long, BitSet> drawn) {
+        drawn.forEach((request, rows) -> check(Tables.at(pieces, request), rows, () -> {}));
+    }
+
+    private void check(BatchJournal.Bought piece, BitSet rows, Runnable passed) {
+        Hash provider = piece.sent().provider();
+        long units = Math.max(1, job.rows().units(piece.sent().rows()) * rows.cardinality() / piece.size());
+        long begun = job.clock().getAsLong();
+        CompletableFuture<Optional<LocalPieces.Fault>> verdict =
+                job.local().check(piece.sent().rows(), rows, () -> journal.answeredRows(piece), piece.units());
+        running.put(verdict, provider);
+        checks.begin(piece.request(), units);
+        Runnable end = () -> {
+            running.remove(verdict);
+            checks.end(provider, piece.request(), units);
+        };
+        loop.when(
+                verdict,
+                found -> {
+                    checks.computed(units, begun, job.clock().getAsLong());
+                    if (found.isEmpty()) {
+                        journal.addChecked(piece.request(), rows);
+                        passed.run();
+                    } else if (!accused.contains(provider)) {
+                        reject(provider, piece.request(), "ANSWER_FALSE", found.get());
+                    }
+                    end.run();
+                },
+                failure -> {
+                    if (!verdict.isCancelled()) {
+                        BatchLoop.rethrow(failure);
+                    }
+                    end.run();
+                });
     }
 
     private void fail(long row, CodedException error) {
@@ -146,68 +209,73 @@ final class PieceAudit {
 
     /** A provider has declined one row as invalid. Runs {@code otherwise} unless this machine agrees. */
     void confirmInvalid(PieceScheduler.Piece piece, Runnable otherwise) {
-        if (!enabled && !job.policy().keepGoing()) {
+        if (share == 0 && !job.policy().keepGoing()) {
             otherwise.run();
             return;
         }
-        await(
-                start(piece.provider(), piece.rows()),
-                List::of,
-                expected -> expected.invalid()
-                        .ifPresentOrElse(
-                                error -> {
-                                    job.journal().addInvalid(piece.rows().from(), error);
-                                    scheduler.invalid(piece);
-                                    fail(piece.rows().from(), error);
-                                },
-                                otherwise));
-    }
-
-    private void await(Started started, Supplier<List<Pieces.Row>> claimed, Consumer<LocalPieces.Expected> verdict) {
-        started.claimed.complete(claimed);
         awaited++;
         loop.when(
-                started.expected,
-                expected -> {
+                job.local().invalid(piece.rows()),
+                invalid -> {
                     awaited--;
-                    checks.end(started.check);
-                    verdict.accept(expected);
+                    invalid.ifPresentOrElse(
+                            error -> {
+                                journal.addInvalid(piece.rows().from(), error);
+                                scheduler.invalid(piece);
+                                fail(piece.rows().from(), error);
+                            },
+                            otherwise);
                 },
                 BatchLoop::rethrow);
     }
 
-    /** Discards all of a provider's answers, and challenges this one. */
-    void reject(Hash provider, long request, String code, String problem) {
-        job.journal().addBanned(provider, request);
-        // Otherwise the provider's other keys would know that the rest of this block is not checked.
-        sampler.restart();
-        scheduler.restart(job.journal().banned(), job.journal().ranges());
-        String cause = "request " + request + " to " + provider.brief() + ": " + problem;
+    /** Discards all of a provider's answers, and challenges this one. If that fails, its other checks may find one in time. */
+    void reject(Hash provider, long request, String code, LocalPieces.Fault found) {
+        journal.addBanned(provider, request, found.row());
+        sample.forget(provider);
+        accused.add(provider);
+        scheduler.restart(journal.banned(), journal.ranges());
+        String cause = "request " + request + " to " + provider.brief() + ": " + found.problem();
         job.progress().accept("warning: " + code + ": " + cause + "; this provider's rows are bought again");
-        file(request, outcome -> fault = Optional.of(new RefusedException(code, cause, outcome)));
-    }
-
-    void file(long request, Consumer<String> then) {
-        awaited++;
-        loop.start(() -> challenge(request), outcome -> {
-            awaited--;
-            job.journal().addChallenged(request);
-            then.accept(outcome);
-            job.progress().accept("request " + request + ": " + outcome);
+        file(request, found.row(), filing -> {
+            fault = Optional.of(new RefusedException(code, cause, filing.outcome));
+            if (filing.filed) {
+                running.forEach((check, owner) -> {
+                    if (owner.equals(provider)) {
+                        check.cancel(false);
+                    }
+                });
+            } else {
+                accused.remove(provider);
+            }
         });
     }
 
-    private String challenge(long request) {
+    private record Filing(boolean filed, String outcome) {}
+
+    private void file(long request, OptionalInt row, Consumer<Filing> then) {
+        awaited++;
+        loop.start(() -> challenge(request, row), filing -> {
+            awaited--;
+            journal.addChallenged(request);
+            then.accept(filing);
+            job.progress().accept("request " + request + ": " + filing.outcome);
+        });
+    }
+
+    private Filing challenge(long request, OptionalInt row) {
         String manual = "get a refund with " + market.challengeCommand(request);
         if (!job.policy().challenges()) {
-            return manual;
+            return new Filing(false, manual);
         }
         try {
-            return "it is challenged in " + market.challenge(request, OptionalInt.empty())
-                    + "; follow it with jury show";
+            return new Filing(
+                    true, "it is challenged in " + market.challenge(request, row) + "; follow it with jury show");
         } catch (RefusedException e) {
-            return "its challenge was refused (" + e.getMessage() + ")"
-                    + (e.is(Code.INSUFFICIENT_FUNDS) ? "; " + manual : "");
+            return new Filing(
+                    false,
+                    "its challenge was refused (" + e.getMessage() + ")"
+                            + (e.is(Code.INSUFFICIENT_FUNDS) ? "; " + manual : ""));
         }
     }
 
@@ -217,7 +285,7 @@ final class PieceAudit {
 
     /** Whether no answer awaits its verdict or its challenge. */
     boolean isIdle() {
-        return awaited == 0;
+        return awaited == 0 && running.isEmpty();
     }
 
     /** The latest false or unreadable answer. */

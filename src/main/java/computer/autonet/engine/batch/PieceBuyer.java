@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -82,19 +83,21 @@ public final class PieceBuyer {
     public void run(Runnable afterStep) {
         try (loop;
                 status) {
+            PieceMarket.Quotes first = market.quotes();
+            audit.checks().quote(first.providers());
             resume();
-            accept(market.quotes());
+            accept(first);
             activeMillis = now();
             while (true) {
-                boolean complete = scheduler.doneRows() == job.rows.count();
                 if (audit.isIdle() && audit.failedRow().isPresent()) {
                     throw audit.failedRow().get();
                 }
-                if (complete && audit.isIdle()) {
-                    return;
-                }
                 sample.ifPresent(this::judge);
                 dispatch();
+                audit.extend();
+                if (scheduler.doneRows() == job.rows.count() && audit.isIdle()) {
+                    return;
+                }
                 boolean idle = scheduler.openPieces().isEmpty() && audit.isIdle();
                 if (idle) {
                     requireHope();
@@ -119,6 +122,11 @@ public final class PieceBuyer {
         }
     }
 
+    /** BATCH-05: whether the rows that were drawn from an answer, and from its provider's earlier ones, have their verdicts. */
+    public boolean isCleared(long request) {
+        return audit.checks().isCleared(request);
+    }
+
     /** The latest false or unreadable answer. */
     public Optional<RefusedException> fault() {
         return audit.fault();
@@ -131,8 +139,7 @@ public final class PieceBuyer {
     /** BATCH-07: collects the answers to an earlier run's open requests from the log. */
     private void resume() {
         scheduler.restart(journal.banned(), journal.ranges());
-        journal.unchallenged().forEach(request -> audit.file(request, outcome -> {}));
-        journal.kept().forEach(audit::resume);
+        audit.resume();
         List<BatchJournal.Sent> unresolved = journal.unresolved();
         if (unresolved.isEmpty()) {
             return;
@@ -146,12 +153,8 @@ public final class PieceBuyer {
                 journal.addUnpaid(sent.saltHash());
             } else {
                 PieceScheduler.Piece piece = scheduler.adopt(sent.provider(), sent.rows(), now());
-                PieceChecks.Check open = audit.checks().open(sent.provider(), piece.units());
-                Optional<PieceAudit.Started> check = audit.resample(sent);
-                loop.start(() -> unlessExpired(outcome.get()), ended -> {
-                    audit.checks().end(open);
-                    settle(piece, Optional.of(sent.saltHash()), check, ended);
-                });
+                audit.checks().open(piece);
+                loop.start(() -> unlessExpired(outcome.get()), ended -> settle(piece, Optional.of(sent.saltHash()), ended));
             }
         }
     }
@@ -181,6 +184,7 @@ public final class PieceBuyer {
         quoting = false;
         quotedMillis = now();
         scheduler.quote(current.providers());
+        audit.checks().quote(current.providers());
         status.showConvicted(current.providers());
     }
 
@@ -198,13 +202,12 @@ public final class PieceBuyer {
     }
 
     private void send(PieceScheduler.Piece piece) {
-        PieceChecks.Check open = audit.checks().open(piece.provider(), piece.units());
-        Optional<PieceAudit.Started> check = audit.sample(piece);
+        audit.checks().open(piece);
         long slot = quotes.nextSlot();
         var recorded = new AtomicReference<Optional<Hash>>(Optional.empty());
         Consumer<Hash> writeAhead = hash -> {
             journal.addSent(new BatchJournal.Sent(
-                    hash, piece.provider(), piece.rows(), slot, job.policy.share(), check.isPresent()));
+                    hash, piece.provider(), piece.rows(), slot));
             recorded.set(Optional.of(hash));
         };
         loop.start(
@@ -214,20 +217,16 @@ public final class PieceBuyer {
                         job.rows.request(piece.rows(), job.format),
                         piece.units(),
                         writeAhead),
-                outcome -> {
-                    audit.checks().end(open);
-                    settle(piece, Objects.requireNonNull(recorded.get()), check, outcome);
-                });
+                outcome -> settle(piece, Objects.requireNonNull(recorded.get()), outcome));
     }
 
     private void settle(
             PieceScheduler.Piece piece,
             Optional<Hash> saltHash,
-            Optional<PieceAudit.Started> check,
             RequestOutcome outcome) {
+        audit.checks().close(piece);
         if (outcome instanceof RequestOutcome.Unpaid unpaid) {
             saltHash.ifPresent(journal::addUnpaid);
-            check.ifPresent(audit::cancel);
             unpaid(piece, unpaid.reason());
             return;
         }
@@ -242,12 +241,12 @@ public final class PieceBuyer {
                     piece.provider(),
                     answer.request(),
                     code,
-                    readable ? "the answer is malformed" : "the answer cannot be read");
+                    new LocalPieces.Fault(OptionalInt.empty(), readable ? "the answer is malformed" : "the answer cannot be read"));
         }
         BatchJournal.Bought bought = journal.addBought(saltHash.orElseThrow(), answer, results.orElse(List.of()));
         activeMillis = now();
         scheduler.answered(piece, Math.min(piece.units(), answer.units()), activeMillis);
-        audit.review(bought, check);
+        audit.review(bought);
     }
 
     private static PaidAnswer paid(PieceScheduler.Piece piece, RequestOutcome outcome) {

@@ -10,7 +10,7 @@ public interface PieceFormat {
     /**
      * The sizes of pieces.
      *
-     * @param firstRows of a provider's first piece, which measures its speed and is always checked
+     * @param firstRows of a provider's first piece, which measures its speed
      * @param batchRows how many rows a provider needs at once for its full speed
      * @param maxBytes of the inputs, and of their results
      */
@@ -20,7 +20,18 @@ public interface PieceFormat {
         }
     }
 
+    /** What a provider charges for. */
+    enum Unit {
+        ROW,
+        /** A result states its tokens. */
+        TOKEN,
+        /** Only computing a piece shows its gas. */
+        GAS
+    }
+
     Sizes sizes();
+
+    Unit unit();
 
     Bytes request(List<Bytes> inputs);
 

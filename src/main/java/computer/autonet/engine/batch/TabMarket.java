@@ -92,10 +92,7 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
 
     private ProviderQuote quote(Hash address, MarketProvider provider, boolean convicted) {
         Amount half = provider.stake().share(1, 2);
-        // A sample below the default would ask for pieces too small to be worth sending.
-        Amount maxPiece = share < BatchPolicy.DEFAULT_CHECK
-                ? half
-                : MarketStakes.maxPieceCost(provider.stake(), law, share, PieceChecks.MAX_LAG);
+        Amount maxPiece = share == 0 ? half : MarketStakes.maxPieceCost(provider.stake(), law);
         return new ProviderQuote(
                 address,
                 provider.offer().price(),

@@ -16,14 +16,11 @@ public final class MarketStakes {
     }
 
     /**
-     * The highest cost of a piece at which falsifying any number of pieces gains nothing on average.
-     *
-     * @param checked the secretly recomputed share of the pieces, in millionths
-     * @param lag the most pieces that a provider sells between a sampled piece and the end of its check
+     * A quarter of a slash. A buyer that checks each row with the probability of its cost divided by this amount loses one such amount
+     * on average before it draws a false row. It loses two more before the verdict, if neither a piece nor the unchecked ones cost more.
      */
-    public static Amount maxPieceCost(Amount stake, Law law, long checked, int lag) {
+    public static Amount maxPieceCost(Amount stake, Law law) {
         // The other half of a stake may be needed for refunds, which a slash leaves alone.
-        Amount slash = law.share(Parameter.FORGERY_SLASH, stake).min(stake.share(1, 2));
-        return slash.share(checked, Law.WHOLE + checked * lag);
+        return law.share(Parameter.FORGERY_SLASH, stake).min(stake.share(1, 2)).share(1, 4);
     }
 }

@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param budget the most that one run spends; if empty, what the buyer's open tab has
  * @param providers if empty, any
- * @param check the share of pieces to recompute, in millionths
+ * @param check the share of rows to recompute, in millionths
  * @param market an id or its prefix; if empty, one is found or created at {@code court}, by default the network's own
  * @param journals the folder of the journals, if it is not the user's cache
  */

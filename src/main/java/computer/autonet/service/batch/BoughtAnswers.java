@@ -6,6 +6,7 @@ import computer.autonet.client.Freshness;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.batch.AnswerCache;
 import computer.autonet.engine.batch.AnswerFolder;
+import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.engine.batch.RowIdentity;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.protocol.market.MarketCommand;
@@ -41,7 +42,7 @@ final class BoughtAnswers {
         var cache = new AnswerCache(
                 keeps ? folder : folder.disabled(),
                 reuse.orElseGet(() -> RowIdentity.of(court.hash())).within(court.toString()),
-                origin -> origin.share() >= order.share()
+                origin -> BatchPolicy.satisfies(origin.share(), order.share())
                         && (order.providers().isEmpty() || order.providers().contains(origin.provider())),
                 purchase.progress());
         Session session = purchase.session();

@@ -5,6 +5,10 @@ import computer.autonet.base.Causes;
 import computer.autonet.base.Kind;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.market.MarketClient;
+import computer.autonet.engine.batch.BatchPolicy;
+import computer.autonet.engine.batch.JobSample;
+import computer.autonet.engine.batch.RowSampler;
+import computer.autonet.engine.batch.SampleBound;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.market.MarketProvider;
@@ -21,6 +25,7 @@ import java.util.OptionalInt;
  *
  * @param timing of the rows that have to be bought
  * @param price the providers' mean
+ * @param share of the rows to recompute, in millionths
  * @param stakeSeconds the waits for settlements
  * @param busy the sellers that serve other jobs, if none offers this one
  * @param downloadBytes what a provider without the model must fetch first
@@ -30,7 +35,7 @@ record JobEstimate(
         JobTiming timing,
         int machines,
         Amount price,
-        double share,
+        long share,
         double pieceSeconds,
         double stakeSeconds,
         int busy,
@@ -49,7 +54,7 @@ record JobEstimate(
             JobTiming timing,
             int machines,
             Amount price,
-            double share,
+            long share,
             double pieceSeconds,
             double stakeSeconds,
             long downloadBytes) {
@@ -62,7 +67,7 @@ record JobEstimate(
         Optional<MarketClient> market = markets.existing();
         List<MarketProvider> providers =
                 market.map(at -> markets.withinLimit(at, markets.providers(at))).orElse(List.of());
-        double share = (double) order.share() / Law.WHOLE;
+        long share = order.share();
         double piece = order.pieceMillis() / 1e3;
         if (providers.isEmpty()) {
             List<BlobRef> files = markets.work()
@@ -128,12 +133,30 @@ record JobEstimate(
         if (timing.units() == 0) {
             return timing.startSeconds();
         }
-        double work = timing.workSeconds();
-        double checks = share == 0 ? 0 : Math.min(work, share * work + machines * timing.firstPieceSeconds());
+        double checks = timing.workSeconds() * checkedRows() / Math.max(1, timing.rows());
+        return timing.startSeconds() + pieceSeconds + Math.max(buyingSeconds(), checks);
+    }
+
+    private double buyingSeconds() {
         double link = Math.max(timing.inputBytes() / UP_BYTES_PER_SECOND, timing.answerBytes() / DOWN_BYTES_PER_SECOND);
-        return timing.startSeconds()
-                + pieceSeconds
-                + Math.max(Math.max(OVERHEAD * work / machines, checks), Math.max(link, stakeSeconds));
+        return Math.max(OVERHEAD * timing.workSeconds() / machines, Math.max(link, stakeSeconds));
+    }
+
+    /** BATCH-05: the sample of one provider, if all get equal parts. */
+    private SampleBound sample() {
+        long rows = (timing.rows() + machines - 1) / machines;
+        double wanted = Math.ceil((double) rows * share / Law.WHOLE);
+        if (share == BatchPolicy.DEFAULT_CHECK) {
+            double seconds = Math.max(JobSample.GRACE_MILLIS / 1e3, buyingSeconds());
+            double inTime = rows * seconds / Math.max(1e-9, timing.workSeconds());
+            wanted = Math.max(RowSampler.LEAST, Math.min(RowSampler.FULL, inTime));
+        }
+        long checked = Math.min(rows, (long) wanted);
+        return new SampleBound(rows, checked, checked);
+    }
+
+    private long checkedRows() {
+        return Math.min(timing.rows(), machines * sample().checked());
     }
 
     /** {@code here} is a run on this machine, which does not reuse bought answers. */
@@ -149,6 +172,8 @@ record JobEstimate(
                 Math.round(upload),
                 Math.round(download),
                 price.share(timing.units(), 1),
+                checkedRows(),
+                timing.rows() == 0 ? Optional.empty() : Optional.of(sample().maxFalseShare()),
                 localSeconds <= networkSeconds() + upload + download);
     }
 }

@@ -16,12 +16,11 @@ import java.util.function.ToDoubleFunction;
  * A whole job on this machine, extrapolated from a sample.
  *
  * @param startSeconds to read the input and load the function
- * @param firstPieceSeconds of a provider's first piece
  */
 record JobTiming(
         double startSeconds,
         double workSeconds,
-        double firstPieceSeconds,
+        long rows,
         long units,
         long inputBytes,
         long answerBytes) {
@@ -58,7 +57,7 @@ record JobTiming(
         return new JobTiming(
                 start,
                 seconds,
-                seconds * Math.min(1, (double) sizes.firstRows() / rows.count()),
+                rows.count(),
                 Math.round(all * perUnit(samples, Timed::units)),
                 rows.inputBytes(),
                 Math.round(all * perUnit(samples, Timed::answerBytes)));
@@ -74,7 +73,7 @@ record JobTiming(
         return new JobTiming(
                 startSeconds,
                 share * workSeconds,
-                Math.min(firstPieceSeconds, share * workSeconds),
+                (long) Math.ceil(share * rows),
                 Math.round(share * units),
                 Math.round(share * inputBytes),
                 Math.round(share * answerBytes));

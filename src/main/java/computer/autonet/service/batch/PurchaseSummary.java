@@ -3,6 +3,7 @@ package computer.autonet.service.batch;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.engine.batch.SampleBound;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,8 +13,9 @@ import java.util.Optional;
  * @param cost including earlier runs of the same job
  * @param unanswered the requests that are still open
  * @param repeated the rows that were bought more than once
- * @param checked the pieces that were recomputed here
- * @param assurance what those show, for people
+ * @param checked the pieces of which a row was recomputed here
+ * @param maxFalseShare of each provider's bought rows, with 95% confidence; empty if none were bought
+ * @param assurance what the checks show, for people
  * @param requests empty if there are too many to list
  */
 public record PurchaseSummary(
@@ -24,16 +26,17 @@ public record PurchaseSummary(
         long repeated,
         int checked,
         long checkedRows,
+        Optional<Double> maxFalseShare,
         String assurance,
         List<Supplied> providers,
         Optional<List<PaidRequest>> requests,
         RowReuse reuse) {
     /** Of a job without rows. */
     public static final PurchaseSummary NOTHING = new PurchaseSummary(
-            Optional.empty(), Amount.ZERO, 0, 0, 0, 0, 0, "", List.of(), Optional.empty(), RowReuse.NONE);
+            Optional.empty(), Amount.ZERO, 0, 0, 0, 0, 0, Optional.empty(), "", List.of(), Optional.empty(), RowReuse.NONE);
 
     /** One provider's part; it is {@code discarded} after a false answer. */
-    public record Supplied(Hash provider, long rows, Amount cost, boolean discarded) {}
+    public record Supplied(Hash provider, SampleBound rows, Amount cost, boolean discarded) {}
 
     public record PaidRequest(long request, Hash provider, long units, boolean checked) {}
 }

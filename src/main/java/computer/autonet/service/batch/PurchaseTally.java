@@ -4,10 +4,13 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.engine.batch.BatchJournal;
+import computer.autonet.engine.batch.BatchPolicy;
+import computer.autonet.engine.batch.SampleBound;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Unit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,22 +22,26 @@ record PurchaseTally(BatchJournal journal, long share, RowReuse reuse) {
     PurchaseSummary summarize(Optional<ProcessId> market, int maxListed) {
         List<BatchJournal.Bought> bought = journal.bought();
         List<BatchJournal.Bought> kept = journal.kept();
-        List<BatchJournal.Bought> checked =
-                kept.stream().filter(journal::isChecked).toList();
         Map<Hash, List<BatchJournal.Bought>> byProvider = bought.stream()
                 .collect(Collectors.groupingBy(piece -> piece.sent().provider(), TreeMap::new, Collectors.toList()));
+        List<PurchaseSummary.Supplied> providers = byProvider.entrySet().stream()
+                .map(row -> provider(row.getKey(), row.getValue()))
+                .toList();
+        List<SampleBound> bounds = providers.stream()
+                .filter(part -> !part.discarded())
+                .map(PurchaseSummary.Supplied::rows)
+                .toList();
         return new PurchaseSummary(
                 market,
                 journal.cost(),
                 journal.unresolved().size(),
                 kept.size(),
                 rows(bought) - Math.min(rows(kept), journal.rows()),
-                checked.size(),
+                (int) kept.stream().filter(this::isSampled).count(),
                 journal.checkedRows(),
-                withReused(kept, checked.size()),
-                byProvider.entrySet().stream()
-                        .map(row -> provider(row.getKey(), row.getValue()))
-                        .toList(),
+                bounds.stream().map(SampleBound::maxFalseShare).max(Double::compare),
+                withReused(bounds),
+                providers,
                 bought.size() > maxListed ? Optional.empty() : Optional.of(requests(bought)),
                 reuse);
     }
@@ -43,14 +50,14 @@ record PurchaseTally(BatchJournal journal, long share, RowReuse reuse) {
         return bought.stream()
                 .sorted(Comparator.comparingLong(piece -> piece.sent().rows().from()))
                 .map(piece -> new PurchaseSummary.PaidRequest(
-                        piece.request(), piece.sent().provider(), piece.units(), journal.isChecked(piece)))
+                        piece.request(), piece.sent().provider(), piece.units(), isSampled(piece)))
                 .toList();
     }
 
     private PurchaseSummary.Supplied provider(Hash address, List<BatchJournal.Bought> pieces) {
         return new PurchaseSummary.Supplied(
                 address,
-                rows(pieces),
+                SampleBound.of(journal, pieces),
                 pieces.stream().map(BatchJournal.Bought::cost).reduce(Amount.ZERO, Amount::plus),
                 journal.banned().contains(address));
     }
@@ -59,37 +66,40 @@ record PurchaseTally(BatchJournal journal, long share, RowReuse reuse) {
         return pieces.stream().mapToLong(piece -> piece.sent().rows().size()).sum();
     }
 
-    private String withReused(List<BatchJournal.Bought> kept, int checked) {
-        String earlier = "earlier jobs that recomputed at least " + Unit.SHARE.write(share) + " of their pieces";
+    private boolean isSampled(BatchJournal.Bought piece) {
+        return !journal.checkedRows(piece).isEmpty();
+    }
+
+    private String withReused(List<SampleBound> bounds) {
         if (reuse.reused() == 0) {
-            return assurance(kept, checked);
+            return assurance(bounds);
         }
-        return kept.isEmpty()
+        String earlier = "earlier jobs that recomputed "
+                + (share == BatchPolicy.DEFAULT_CHECK
+                        ? "samples of their own"
+                        : "at least " + Unit.SHARE.write(share) + " of their rows");
+        return bounds.isEmpty()
                 ? "all answers are from " + earlier
-                : assurance(kept, checked) + "; the reused answers are from " + earlier;
+                : assurance(bounds) + "; that leaves out the reused answers, which are from " + earlier;
     }
 
-    private String assurance(List<BatchJournal.Bought> kept, int checked) {
-        if (checked == kept.size()) {
-            return "every piece was recomputed here";
+    /** BATCH-19: states the weakest of the providers' bounds. */
+    static String assurance(List<SampleBound> bounds) {
+        long rows = bounds.stream().mapToLong(SampleBound::rows).sum();
+        long checked = bounds.stream().mapToLong(SampleBound::checked).sum();
+        if (checked == rows) {
+            return "every row was recomputed here";
         }
-        if (checked == 0
-                || share == 0
-                || kept.stream().anyMatch(piece -> piece.sent().sampled() && !journal.isChecked(piece))) {
-            return "no complete sample was recomputed, so any unchecked piece may be false";
+        if (bounds.stream().anyMatch(bound -> bound.sampled() == 0)) {
+            return "no sample of every provider was recomputed, so any unchecked row may be false";
         }
-        return sampleAssurance(checked, kept.size(), share);
-    }
-
-    /** Names the number of false pieces that a sample would probably find only if the job has that many unchecked ones. */
-    static String sampleAssurance(int checked, int pieces, long share) {
-        double escapes = 1 - (double) share / Law.WHOLE;
-        long noticed = (long) Math.ceil(Math.log(0.05) / Math.log(escapes));
-        String single = checked + " of " + pieces
-                + " pieces were recomputed here and agree. That does not prove the others: one false piece escapes with probability "
-                + Unit.SHARE.write(Law.WHOLE - share);
-        return noticed < 2 || noticed > pieces - checked
-                ? single
-                : single + ", and " + noticed + " false pieces from one provider with at most 5%";
+        double most =
+                bounds.stream().mapToDouble(SampleBound::maxFalseShare).max().orElseThrow();
+        return String.format(
+                Locale.ROOT,
+                "%,d of %,d rows were recomputed here and agree; with 95%% confidence, at most %s of each provider's rows are false",
+                checked,
+                rows,
+                Unit.SHARE.write(Math.round(most * Law.WHOLE)));
     }
 }

@@ -193,7 +193,7 @@ final class TabPurchase {
                 .withBudget(order.budget()
                         .map(budget -> funds.available().min(budget.minus(budget.min(spent))))
                         .orElse(funds.available()));
-        try (var keeper = new AnswerKeeper(journal, rows, cache);
+        try (var keeper = new AnswerKeeper(journal, rows, cache, order.share());
                 var sellers =
                         new TabMarket(at, order.payer().key(), funds.tab(), work.round(), order.providers(), limited);
                 var patient = new PatientMarket(sellers, session.client().timer(), progress)) {
@@ -214,11 +214,10 @@ final class TabPurchase {
                             sample,
                             output -> MarketJson.read(output).path("text").asText()));
             try {
-                buyer.run(keeper::update);
-                keeper.finish();
+                buyer.run(() -> keeper.update(buyer::isCleared));
             } finally {
                 fault = buyer.fault().or(() -> fault);
-                keeper.update();
+                keeper.update(buyer::isCleared);
             }
         } catch (CancellationException e) {
             throw Thread.currentThread().isInterrupted()

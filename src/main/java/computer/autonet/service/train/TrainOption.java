@@ -530,7 +530,7 @@ public final class TrainOption<T> {
                     "--check",
                     "SHARE",
                     Double.class,
-                    "With --buy-features: the share to recompute here. Default: 5%.")
+                    "With --buy-features: the share to recompute here. Default: 30 to 300 rows of each provider.")
             .written(Syntax.SHARE);
     public static final TrainOption<String> MAX_PRICE = value(
             Topic.NETWORK, "--max-price", "ATN", String.class, "With --buy-features: the highest price of a row.");

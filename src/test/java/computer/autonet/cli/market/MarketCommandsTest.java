@@ -311,7 +311,7 @@ class MarketCommandsTest {
                 10_000,
                 Optional.of(folder),
                 BatchOrder.Consent.DEFAULT);
-        var format = new FramedPieces(new PieceFormat.Sizes(1, 1, 1, 1, 1_000), output -> true);
+        var format = new FramedPieces(new PieceFormat.Sizes(1, 1, 1, 1, 1_000), PieceFormat.Unit.ROW, output -> true);
         var work = new SoldWork(Optional.empty(), true, market.servedRound(Set.of()), format, () -> {
             throw new UserError("MODEL_UNUSABLE", "it is too large", "raise the heap");
         });

@@ -57,7 +57,7 @@ class PieceBuyerTest {
     private static final Hash SECOND = Hash.digest("second");
     private static final Amount AMPLE = Amount.ofTokens(10_000);
     private static final PieceFormat FORMAT =
-            new FramedPieces(new PieceFormat.Sizes(2, 1, 2, 2, 1_000), output -> true);
+            new FramedPieces(new PieceFormat.Sizes(2, 1, 2, 2, 1_000), PieceFormat.Unit.ROW, output -> true);
     private static final MarketModel ECHO = mapping(row -> switch (Pieces.Row.of(row)
             .text()) {
         case "bad" -> Pieces.Row.error("CONTEXT_EXCEEDED");

@@ -6,10 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.protocol.law.Law;
+import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.Random;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +25,7 @@ class PieceSchedulerTest {
 
         assertThat(LOCAL_MILLIS / job.run()).isGreaterThan(0.85 * providers);
         assertThat(job.paidRows()).isEqualTo(ROWS);
-        assertThat(job.checkedRows).isBetween(ROWS * 3 / 100, ROWS * 7 / 100);
+        assertThat(job.checkedRows).isBetween(2L * providers * RowSampler.LEAST, 11L * providers * RowSampler.FULL / 10);
         assertThat(job.sellers).allMatch(seller -> seller.largestPiece * SimulatedJob.ROW_MILLIS < 12_000);
     }
 
@@ -113,22 +111,39 @@ class PieceSchedulerTest {
         assertThat(job.run()).isLessThan(70_000);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void batch05AnOpenPieceHoldsItsProviderWhetherOrNotItIsSampled(boolean sampled) {
-        var checks = new PieceChecks(SimulatedJob.WINDOW_MILLIS, BatchPolicy.DEFAULT_CHECK);
+    @Test
+    void market22AProviderIsHeldWhileItsOpenAndUnclearedPiecesCostAQuarterOfASlash() {
+        var checks = new PieceChecks(SimulatedJob.WINDOW_MILLIS, 0);
         Hash provider = Hash.digest("provider");
-        checks.open(provider, 1);
-        if (sampled) {
-            checks.begin(provider, 1);
-        }
-        for (int i = 0; i < PieceChecks.MAX_LAG; i++) {
-            assertThat(checks.held()).isEmpty();
-            assertThat(checks.mayPause(OptionalDouble.empty())).isEqualTo(i >= 5);
-            checks.end(checks.open(provider, 1));
+        Amount one = Amount.ofTokens(1);
+        checks.quote(List.of(new ProviderQuote(provider, one, 4, one, one, Amount.ofTokens(3), false)));
+        checks.answered(provider, 1, one);
+        checks.begin(2, 1);
+        checks.answered(provider, 2, one);
+        checks.answered(provider, 3, one);
+        assertThat(checks.held()).isEmpty();
+
+        checks.open(new PieceScheduler.Piece(4, provider, new RowRange(0, 1), 1, one, 0, 0));
+        assertThat(checks.held()).containsExactly(provider);
+        assertThat(checks.isCleared(3)).isFalse();
+
+        checks.end(provider, 2, 1);
+        assertThat(checks.held()).isEmpty();
+        assertThat(checks.isCleared(3)).isTrue();
+    }
+
+    @Test
+    void batch05AProviderThatIsAThousandTimesFasterThanTheBuyerNeverWaitsForIt() {
+        long[] millis = new long[2];
+        for (int checked = 0; checked < 2; checked++) {
+            var job = new SimulatedJob(2_000_000, 1, 1);
+            job.sellers.get(0).slowness = 0.001;
+            job.share = checked * BatchPolicy.DEFAULT_CHECK;
+            millis[checked] = job.run();
+            assertThat(job.checkedRows).isBetween(checked * 300L, 350L);
         }
 
-        assertThat(checks.held()).containsExactly(provider);
+        assertThat(millis[1]).isLessThan(millis[0] + 1_000);
     }
 
     @Test
@@ -148,34 +163,6 @@ class PieceSchedulerTest {
 
         assertThat(job.checkedRows).isEqualTo(ROWS);
         assertThat(job.longestCheckMillis).isLessThan(SimulatedJob.WINDOW_MILLIS);
-    }
-
-    @ParameterizedTest
-    @ValueSource(longs = {10_000, 50_000, 630_000})
-    void batch05EveryPositionIsSampledEquallyOften(long share) {
-        var sampler = new PieceSampler(share, new Random(share));
-        int[] chosen = new int[20];
-        for (int i = 0; i < 400_000; i++) {
-            chosen[i % 20] += sampler.choose() ? 1 : 0;
-        }
-
-        double expected = 20_000.0 * share / Law.WHOLE;
-        assertThat(IntStream.of(chosen)).allMatch(count -> Math.abs(count - expected) < 4 * Math.sqrt(expected));
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void batch05APauseRevealsASampledPieceOnlyAfterItsAnswer(boolean sampled) {
-        var checks = new PieceChecks(1_000, BatchPolicy.DEFAULT_CHECK);
-        Hash provider = Hash.digest("provider");
-        PieceChecks.Check open = checks.open(provider, 600);
-        if (sampled) {
-            checks.begin(provider, 600);
-        }
-
-        assertThat(checks.areBehind(OptionalDouble.of(1))).isFalse();
-        checks.end(open);
-        assertThat(checks.areBehind(OptionalDouble.of(1))).isEqualTo(sampled);
     }
 
     @ParameterizedTest

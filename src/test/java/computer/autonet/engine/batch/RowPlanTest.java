@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -271,9 +272,9 @@ class RowPlanTest {
         assertThat(run("a", "b")).isEmpty();
     }
 
-    private long buy(BatchJournal journal, Hash provider, RowSpool rows, RowRange range, boolean sampled) {
+    private long buy(BatchJournal journal, Hash provider, RowSpool rows, RowRange range) {
         Hash salt = Hash.digest("salt " + ++requests);
-        journal.addSent(new BatchJournal.Sent(salt, provider, range, 0, BatchPolicy.DEFAULT_CHECK, sampled));
+        journal.addSent(new BatchJournal.Sent(salt, provider, range, 0));
         journal.addBought(
                 salt,
                 new PaidAnswer(requests, provider, 1, 1, Amount.ZERO, Bytes.EMPTY, Optional.empty()),
@@ -288,16 +289,19 @@ class RowPlanTest {
         try (RowSpool rows = spool(List.of("a", "b", "c", "d", "e"));
                 AnswerCache cache = cache();
                 var journal = new BatchJournal(folder.resolve("journal"))) {
-            var keeper = new AnswerKeeper(journal, rows, cache);
-            long first = buy(journal, HONEST, rows, new RowRange(0, 1), true);
-            buy(journal, HONEST, rows, new RowRange(1, 2), false);
-            buy(journal, HONEST, rows, new RowRange(2, 3), true);
-            buy(journal, HONEST, rows, new RowRange(3, 4), false);
-            journal.addChecked(buy(journal, LIAR, rows, new RowRange(4, 5), true));
-            journal.addChecked(first);
-            keeper.update();
-            journal.addBanned(LIAR, 99);
-            keeper.update();
+            var keeper = new AnswerKeeper(journal, rows, cache, BatchPolicy.DEFAULT_CHECK);
+            var checks = new PieceChecks(1_000, 0);
+            for (int row = 0; row < 5; row++) {
+                Hash provider = row < 4 ? HONEST : LIAR;
+                long request = buy(journal, provider, rows, new RowRange(row, row + 1));
+                if (row == 2) {
+                    checks.begin(request, 1);
+                }
+                checks.answered(provider, request, Amount.ZERO);
+            }
+            keeper.update(checks::isCleared);
+            journal.addBanned(LIAR, 99, OptionalInt.empty());
+            keeper.update(checks::isCleared);
             keeper.close();
 
             assertThat(run("a", "b", "c", "d", "e")).containsExactly("c", "d", "e");
@@ -311,7 +315,7 @@ class RowPlanTest {
                 var journal = new BatchJournal(folder.resolve("journal"));
                 RowPlan plan = JournalPlan.update(rows, journal, folder.resolve("plan"), cache, false)) {
             long to = Math.min(plan.wanted().count(), journal.rows() + count);
-            buy(journal, HONEST, plan.wanted(), new RowRange(journal.rows(), to), false);
+            buy(journal, HONEST, plan.wanted(), new RowRange(journal.rows(), to));
             if (to == plan.wanted().count()) {
                 requireAnswers(plan, journal.results(), inputs);
             }
@@ -338,7 +342,7 @@ class RowPlanTest {
         List<String> inputs = List.of("a", "a", "b", "a", "c", "b", "c");
         try (RowSpool rows = spool(inputs);
                 var journal = new BatchJournal(folder.resolve("journal"))) {
-            buy(journal, HONEST, rows, new RowRange(0, 3), false);
+            buy(journal, HONEST, rows, new RowRange(0, 3));
         }
 
         assertThat(resume(inputs, 9)).containsExactly("a", "a", "b", "c");

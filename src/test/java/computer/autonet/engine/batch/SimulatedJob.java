@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Tables;
+import computer.autonet.protocol.law.Law;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +23,7 @@ final class SimulatedJob implements RowSizes {
     static final long ROW_MILLIS = 50;
     static final long WINDOW_MILLIS = 600_000;
     static final Amount PRICE = Amount.parseTokens("0.00001");
+    static final Amount MAX_PIECE = Amount.parseTokens("2.5");
     private static final long TRANSFER_MILLIS = 300;
     private static final long STEP_MILLIS = 100;
 
@@ -62,6 +65,7 @@ final class SimulatedJob implements RowSizes {
     private final Random random;
     private final PriorityQueue<Due> events = new PriorityQueue<>(Comparator.comparingLong(Due::millis));
     private final BitSet answered = new BitSet();
+    private final Map<Long, Hash> providers = new TreeMap<>();
 
     private long now;
     private long checkedMillis;
@@ -78,9 +82,9 @@ final class SimulatedJob implements RowSizes {
                 new BatchPolicy(budget, maxPrice, market, Optional.of(PRICE), OptionalLong.of(share), false, 10_000, 0);
         var scheduler =
                 new PieceScheduler(this, new PieceFormat.Sizes(8, batchRows, 4_096, 4_096, 4_096), policy, 180_000, 0);
-        var checks = new PieceChecks(WINDOW_MILLIS, share);
-        var sampler = new PieceSampler(share, random);
-        for (; scheduler.doneRows() < count; now += STEP_MILLIS) {
+        var checks = new PieceChecks(WINDOW_MILLIS, (double) share / Law.WHOLE);
+        var sample = new JobSample(Hash.digest("secret"), share == BatchPolicy.DEFAULT_CHECK);
+        for (; scheduler.doneRows() < count || checkedMillis >= now - STEP_MILLIS; now += STEP_MILLIS) {
             if (now > 10 * WINDOW_MILLIS) {
                 throw new AssertionError("the job stalls after " + scheduler.doneRows() + " rows");
             }
@@ -88,36 +92,37 @@ final class SimulatedJob implements RowSizes {
                 events.remove().action.run();
             }
             if (now % 1_000 == 0) {
-                scheduler.quote(sellers.stream()
+                List<ProviderQuote> quotes = sellers.stream()
                         .filter(seller -> seller.joinMillis <= now)
                         .map(seller -> new ProviderQuote(
-                                seller.address, seller.price, 4, seller.room, budget, budget, seller.convicted))
+                                seller.address, seller.price, 4, seller.room, budget, MAX_PIECE, seller.convicted))
                         .sorted(Comparator.comparing(ProviderQuote::price))
-                        .toList());
+                        .toList();
+                scheduler.quote(quotes);
+                checks.quote(quotes);
                 scheduler.forecastMillis(now).ifPresent(left -> forecasts.put(now, left));
             }
             Stream.generate(() -> checks.areBehind(scheduler.meanRate())
                             ? Optional.<PieceScheduler.Piece>empty()
                             : scheduler.next(now, checks.held()))
                     .takeWhile(Optional::isPresent)
-                    .forEach(piece -> send(scheduler, piece.orElseThrow(), sampler, checks));
+                    .forEach(piece -> send(scheduler, piece.orElseThrow(), sample, checks));
+            if (checkedMillis <= now
+                    && (scheduler.doneRows() < count || checks.busyMillis() < JobSample.GRACE_MILLIS)) {
+                sample.further(progress(scheduler), (int) checks.unitsPerSecond())
+                        .forEach((request, rows) -> check(request, rows, checks));
+            }
         }
         assertThat((long) answered.cardinality()).isEqualTo(count);
         return Math.max(now, checkedMillis);
     }
 
-    private void send(PieceScheduler scheduler, PieceScheduler.Piece piece, PieceSampler sampler, PieceChecks checks) {
+    private void send(PieceScheduler scheduler, PieceScheduler.Piece piece, JobSample sample, PieceChecks checks) {
         Seller seller = sellers.stream()
                 .filter(each -> each.address.equals(piece.provider()))
                 .findFirst()
                 .orElseThrow();
-        PieceChecks.Check open = checks.open(seller.address, piece.units());
-        if (checks.mayPause(scheduler.meanRate())) {
-            sampler.restart();
-        }
-        if (seller.rows == 0 || sampler.choose()) {
-            check(piece, checks);
-        }
+        checks.open(piece);
         // An amount cannot be negative, so this fails if the piece exceeds the room.
         seller.room = seller.room.minus(piece.reserved());
         events.add(new Due(now + WINDOW_MILLIS, () -> seller.room = seller.room.plus(piece.reserved())));
@@ -129,20 +134,34 @@ final class SimulatedJob implements RowSizes {
             seller.largestPiece = Math.max(seller.largestPiece, piece.units());
             events.add(new Due(seller.freeMillis + TRANSFER_MILLIS, () -> {
                 answered.set((int) piece.rows().from(), (int) piece.rows().to());
-                checks.end(open);
+                checks.close(piece);
                 scheduler.answered(piece, piece.units(), now);
+                providers.put(piece.id(), seller.address);
+                double probability = Math.max((double) share / Law.WHOLE, checks.deterrent(seller.address, seller.price));
+                check(piece.id(), sample.of(seller.address).add(piece.id(), piece.units(), row -> probability, new BitSet()), checks);
+                checks.answered(seller.address, piece.id(), piece.reserved());
+                sample.required(progress(scheduler)).forEach((request, rows) -> check(request, rows, checks));
             }));
         }
     }
 
-    private void check(PieceScheduler.Piece piece, PieceChecks checks) {
-        PieceChecks.Check check = checks.begin(piece.provider(), piece.units());
-        checkedRows += piece.units();
-        checkedMillis = Math.max(checkedMillis, now) + piece.units() * ROW_MILLIS;
+    private double progress(PieceScheduler scheduler) {
+        return (double) scheduler.doneRows() / count;
+    }
+
+    private void check(long request, BitSet drawn, PieceChecks checks) {
+        int rows = drawn.cardinality();
+        if (rows == 0) {
+            return;
+        }
+        long begun = now;
+        checks.begin(request, rows);
+        checkedRows += rows;
+        checkedMillis = Math.max(checkedMillis, now) + rows * ROW_MILLIS;
         longestCheckMillis = Math.max(longestCheckMillis, checkedMillis - now);
         events.add(new Due(checkedMillis, () -> {
-            checks.computed(piece.units(), piece.askedMillis(), now);
-            checks.end(check);
+            checks.computed(rows, begun, now);
+            checks.end(Tables.at(providers, request), request, rows);
         }));
     }
 

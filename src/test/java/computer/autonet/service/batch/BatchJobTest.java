@@ -16,7 +16,7 @@ import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.codec.LawCodec;
-import computer.autonet.engine.batch.BatchPolicy;
+import computer.autonet.engine.batch.SampleBound;
 import computer.autonet.engine.batch.BatchRow;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.ml.inference.BaseFunctions;
@@ -269,11 +269,15 @@ class BatchJobTest {
     }
 
     @Test
-    void theAssuranceNamesNoMoreFalsePiecesThanTheJobLeftUnchecked() {
-        assertThat(PurchaseTally.sampleAssurance(1, 2, BatchPolicy.DEFAULT_CHECK))
-                .endsWith("one false piece escapes with probability 95%");
-        assertThat(PurchaseTally.sampleAssurance(4, 63, BatchPolicy.DEFAULT_CHECK))
-                .endsWith("probability 95%, and 59 false pieces from one provider with at most 5%");
+    void batch19TheAssuranceStatesTheWeakestBoundOfAProvider() {
+        var full = new SampleBound(200_000, 300, 300);
+        assertThat(PurchaseTally.assurance(List.of(full)))
+                .isEqualTo("300 of 200,000 rows were recomputed here and agree; "
+                        + "with 95% confidence, at most 1% of each provider's rows are false");
+        assertThat(PurchaseTally.assurance(List.of(full, new SampleBound(1_000, 40, 30))))
+                .contains("340 of 201,000", "at most 9.5%");
+        assertThat(PurchaseTally.assurance(List.of(full, new SampleBound(10, 0, 0))))
+                .contains("any unchecked row may be false");
     }
 
     @Test

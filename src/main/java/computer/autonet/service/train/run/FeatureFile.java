@@ -2,6 +2,7 @@ package computer.autonet.service.train.run;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.engine.batch.BatchResults;
 import computer.autonet.engine.batch.BatchRow;
 import computer.autonet.ml.model.FeatureSource;
@@ -70,16 +71,18 @@ final class FeatureFile implements FeatureSource, AutoCloseable {
         return Hash.digest(row.toArray());
     }
 
-    /** The existing file for these rows with the largest checked share, in millionths, or a new one if that is below {@code share}. */
+    /** The existing file for these rows with the largest checked share, in millionths, or a new one if none satisfies {@code share}. */
     static Path choose(Path folder, Hash rows, long share) throws IOException {
         String prefix = PREFIX + rows.brief() + "-";
         long best = share;
         if (Files.isDirectory(folder)) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, prefix + "[0-9]".repeat(7))) {
                 for (Path file : files) {
-                    best = Math.max(
-                            best,
-                            Long.parseLong(String.valueOf(file.getFileName()).substring(prefix.length())));
+                    long checked =
+                            Long.parseLong(String.valueOf(file.getFileName()).substring(prefix.length()));
+                    if (BatchPolicy.satisfies(checked, share)) {
+                        best = Math.max(best, checked);
+                    }
                 }
             }
         }
