@@ -66,6 +66,7 @@ final class InferCall {
                 Duration.ofSeconds(compared.localSeconds()),
                 Duration.ofSeconds(compared.networkSeconds()),
                 tokens(compared.cost()),
+                compared.maxFalseShare(),
                 compared.localIsSooner(),
                 InputSummary.of(forecast.findings(), forecast.reuse()),
                 JobReports.of(forecast, true).json());
@@ -77,6 +78,7 @@ final class InferCall {
                 job.output().inputs(),
                 job.output().failed(),
                 tokens(bought.cost()),
+                bought.maxFalseShare(),
                 bought.assurance(),
                 InputSummary.of(job.findings(), job.reuse()),
                 JobReports.of(job).json());

@@ -103,7 +103,9 @@ public final class JobReports {
                 .with("cost", part.cost())
                 .with("discarded", part.discarded())
                 .with("checked rows", part.rows().checked())
-                .with("max false share", Optional.of(decimal(part.rows().maxFalseShare())).filter(share -> !part.discarded()));
+                .with(
+                        "max false share",
+                        Optional.of(decimal(part.rows().maxFalseShare())).filter(share -> !part.discarded()));
     }
 
     /** Never in scientific notation. */

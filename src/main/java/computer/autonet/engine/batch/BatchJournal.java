@@ -127,7 +127,8 @@ public final class BatchJournal implements AutoCloseable {
             case BANNED -> {
                 banned.add(RecordBytes.hash(in));
                 if (in.hasRemaining()) {
-                    unchallenged.put(in.getLong(), in.hasRemaining() ? OptionalInt.of((int) in.getLong()) : OptionalInt.empty());
+                    unchallenged.put(
+                            in.getLong(), in.hasRemaining() ? OptionalInt.of((int) in.getLong()) : OptionalInt.empty());
                 }
             }
             case CHALLENGED -> unchallenged.remove(in.getLong());

@@ -11,7 +11,8 @@ import java.util.function.Predicate;
  *
  * @param wellFormed whether an untrusted output can be used
  */
-public record FramedPieces(PieceFormat.Sizes sizes, PieceFormat.Unit unit, Predicate<Bytes> wellFormed) implements PieceFormat {
+public record FramedPieces(PieceFormat.Sizes sizes, PieceFormat.Unit unit, Predicate<Bytes> wellFormed)
+        implements PieceFormat {
     /** A piece's inputs or estimated results. An answer has room for almost eight times as much. */
     public static final int MAX_BYTES = 2 << 20;
 

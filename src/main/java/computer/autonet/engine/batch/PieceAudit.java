@@ -26,6 +26,10 @@ import java.util.stream.LongStream;
 
 /** Recomputes a job's sample, challenges false answers and bans their providers (BATCH-05, BATCH-06). Runs on the job's loop. */
 final class PieceAudit {
+    private record Check(Hash provider, CompletableFuture<?> verdict) {}
+
+    private record Filing(boolean filed, String outcome) {}
+
     private final PieceBuyer.Job job;
     private final BatchJournal journal;
     private final PieceMarket market;
@@ -37,8 +41,7 @@ final class PieceAudit {
     private final double unitsPerRow;
     private final Map<Long, BatchJournal.Bought> pieces = new HashMap<>();
 
-    /** The unfinished checks, with their providers. */
-    private final Map<CompletableFuture<?>, Hash> running = new HashMap<>();
+    private final Set<Check> running = new HashSet<>();
 
     /** The providers with a challenge that the court has not refused. A second one would cost fees, and deter no more. */
     private final Set<Hash> accused = new HashSet<>();
@@ -160,7 +163,7 @@ final class PieceAudit {
     private long[] units(BatchJournal.Bought piece) {
         return job.format().unit() == PieceFormat.Unit.TOKEN
                 ? journal.answeredRows(piece).stream()
-                        .mapToLong(row -> AnswerUnits.count(true, List.of(row)))
+                        .mapToLong(AnswerUnits::count)
                         .toArray()
                 : LongStream.generate(() -> 1).limit(piece.size()).toArray();
     }
@@ -175,10 +178,11 @@ final class PieceAudit {
         long begun = job.clock().getAsLong();
         CompletableFuture<Optional<LocalPieces.Fault>> verdict =
                 job.local().check(piece.sent().rows(), rows, () -> journal.answeredRows(piece), piece.units());
-        running.put(verdict, provider);
+        var check = new Check(provider, verdict);
+        running.add(check);
         checks.begin(piece.request(), units);
         Runnable end = () -> {
-            running.remove(verdict);
+            running.remove(check);
             checks.end(provider, piece.request(), units);
         };
         loop.when(
@@ -240,18 +244,12 @@ final class PieceAudit {
         file(request, found.row(), filing -> {
             fault = Optional.of(new RefusedException(code, cause, filing.outcome));
             if (filing.filed) {
-                running.forEach((check, owner) -> {
-                    if (owner.equals(provider)) {
-                        check.cancel(false);
-                    }
-                });
+                running.stream().filter(check -> check.provider.equals(provider)).forEach(check -> check.verdict.cancel(false));
             } else {
                 accused.remove(provider);
             }
         });
     }
-
-    private record Filing(boolean filed, String outcome) {}
 
     private void file(long request, OptionalInt row, Consumer<Filing> then) {
         awaited++;

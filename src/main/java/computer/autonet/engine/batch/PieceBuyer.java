@@ -154,7 +154,9 @@ public final class PieceBuyer {
             } else {
                 PieceScheduler.Piece piece = scheduler.adopt(sent.provider(), sent.rows(), now());
                 audit.checks().open(piece);
-                loop.start(() -> unlessExpired(outcome.get()), ended -> settle(piece, Optional.of(sent.saltHash()), ended));
+                loop.start(
+                        () -> unlessExpired(outcome.get()),
+                        ended -> settle(piece, Optional.of(sent.saltHash()), ended));
             }
         }
     }
@@ -206,8 +208,7 @@ public final class PieceBuyer {
         long slot = quotes.nextSlot();
         var recorded = new AtomicReference<Optional<Hash>>(Optional.empty());
         Consumer<Hash> writeAhead = hash -> {
-            journal.addSent(new BatchJournal.Sent(
-                    hash, piece.provider(), piece.rows(), slot));
+            journal.addSent(new BatchJournal.Sent(hash, piece.provider(), piece.rows(), slot));
             recorded.set(Optional.of(hash));
         };
         loop.start(
@@ -220,10 +221,7 @@ public final class PieceBuyer {
                 outcome -> settle(piece, Objects.requireNonNull(recorded.get()), outcome));
     }
 
-    private void settle(
-            PieceScheduler.Piece piece,
-            Optional<Hash> saltHash,
-            RequestOutcome outcome) {
+    private void settle(PieceScheduler.Piece piece, Optional<Hash> saltHash, RequestOutcome outcome) {
         audit.checks().close(piece);
         if (outcome instanceof RequestOutcome.Unpaid unpaid) {
             saltHash.ifPresent(journal::addUnpaid);
@@ -241,7 +239,8 @@ public final class PieceBuyer {
                     piece.provider(),
                     answer.request(),
                     code,
-                    new LocalPieces.Fault(OptionalInt.empty(), readable ? "the answer is malformed" : "the answer cannot be read"));
+                    new LocalPieces.Fault(
+                            OptionalInt.empty(), readable ? "the answer is malformed" : "the answer cannot be read"));
         }
         BatchJournal.Bought bought = journal.addBought(saltHash.orElseThrow(), answer, results.orElse(List.of()));
         activeMillis = now();

@@ -43,9 +43,9 @@ public final class RowSampler {
     }
 
     static double[] marks(Hash secret, long request, int rows) {
-        var random = new SplittableRandom(ByteBuffer.wrap(
-                        Hash.digest(secret.toHex() + " " + request).toArray())
-                .getLong());
+        var random = new SplittableRandom(
+                ByteBuffer.wrap(Hash.digest(secret.toHex() + " " + request).toArray())
+                        .getLong());
         double[] marks = new double[rows];
         for (int i = 0; i < rows; i++) {
             marks[i] = random.nextDouble();

@@ -11,7 +11,7 @@ import computer.autonet.client.internal.Reputations;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.RequestOutcome;
-import computer.autonet.engine.challenge.ChallengeFiler;
+import computer.autonet.engine.market.AnswerChallenges;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.market.MarketOffer;
@@ -41,12 +41,20 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
     private final MarketTerms terms;
     private final Law law;
     private final MarketBuyer buyer;
+    private final AnswerChallenges challenges;
     private final Reputations reputations = new Reputations();
     private final BusySellers busySellers;
     private volatile Map<Hash, MarketOffer> offers = Map.of();
 
     /** An empty {@code allowed} admits any provider.  */
-    public TabMarket(MarketClient market, SigningKey key, long tab, int round, Set<Hash> allowed, BatchPolicy policy) {
+    public TabMarket(
+            MarketClient market,
+            SigningKey key,
+            long tab,
+            int round,
+            Set<Hash> allowed,
+            BatchPolicy policy,
+            Consumer<String> log) {
         this.market = market;
         this.key = key;
         this.round = round;
@@ -57,6 +65,7 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
         law = market.await(market.client().law());
         busySellers = new BusySellers(market, terms.court(), policy);
         buyer = new MarketBuyer(market, key, tab);
+        challenges = new AnswerChallenges(market, key, log);
     }
 
     @Override
@@ -123,9 +132,7 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
 
     @Override
     public ProcessId challenge(long request, OptionalInt row) {
-        return new ChallengeFiler(market.client(), key)
-                .file(terms.court(), market.id(), buyer.challenge(request))
-                .trial();
+        return challenges.file(buyer.challenge(request), row).trial();
     }
 
     @Override
@@ -138,9 +145,11 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
         return "market challenge " + market.id().brief() + " " + request;
     }
 
-    /** Leaves the tab open. */
+    /** Leaves the tab open, and waits until the jurors of its challenges have their evidence. */
     @Override
     public void close() {
-        buyer.detach();
+        try (challenges) {
+            buyer.detach();
+        }
     }
 }

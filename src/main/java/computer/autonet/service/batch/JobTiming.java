@@ -17,13 +17,7 @@ import java.util.function.ToDoubleFunction;
  *
  * @param startSeconds to read the input and load the function
  */
-record JobTiming(
-        double startSeconds,
-        double workSeconds,
-        long rows,
-        long units,
-        long inputBytes,
-        long answerBytes) {
+record JobTiming(double startSeconds, double workSeconds, long rows, long units, long inputBytes, long answerBytes) {
     private static final int MAX_SAMPLES = 200;
     private static final int SAMPLE_ROWS = 32;
     private static final int LONG_SAMPLE_SECONDS = 60;

@@ -32,7 +32,9 @@ import java.util.Objects;
 public record LogPurchase(
         Hash program, long message, long answered, boolean fromStart, long gas, List<Tag> queryTags, String queryData) {
     private static final PieceFormat FORMAT = new FramedPieces(
-            new PieceFormat.Sizes(1, 1, 1, Integer.MAX_VALUE, FramedPieces.MAX_BYTES), PieceFormat.Unit.GAS, LogPurchase::isWellFormed);
+            new PieceFormat.Sizes(1, 1, 1, Integer.MAX_VALUE, FramedPieces.MAX_BYTES),
+            PieceFormat.Unit.GAS,
+            LogPurchase::isWellFormed);
 
     /** The provider's output, with its cost and checks. */
     public record Resolved(JsonNode output, long snapshot, PurchaseSummary purchase) {}

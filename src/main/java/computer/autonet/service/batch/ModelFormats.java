@@ -46,7 +46,8 @@ final class ModelFormats {
                 ? new FramedPieces(
                         new PieceFormat.Sizes(
                                 1, PROMPT_BATCH, Pieces.MAX_PROMPTS, Integer.MAX_VALUE, FramedPieces.MAX_BYTES),
-                        PieceFormat.Unit.TOKEN, ModelFormats::isGeneration)
+                        PieceFormat.Unit.TOKEN,
+                        ModelFormats::isGeneration)
                 : new OnePrompt(new PieceFormat.Sizes(1, PROMPT_BATCH, 1, Integer.MAX_VALUE, MAX_JSON_BYTES));
     }
 
@@ -64,7 +65,9 @@ final class ModelFormats {
         // A result has its code, its tokens and two lengths beside the vector.
         int rows = Math.min(Pieces.MAX_ROWS, Pieces.MAX_BYTES / (Float.BYTES * (width + 8)));
         return new FramedPieces(
-                new PieceFormat.Sizes(FIRST_TEXTS, 1, rows, rows, Pieces.MAX_BYTES - Integer.BYTES), PieceFormat.Unit.ROW, ModelFormats::isEmbedding);
+                new PieceFormat.Sizes(FIRST_TEXTS, 1, rows, rows, Pieces.MAX_BYTES - Integer.BYTES),
+                PieceFormat.Unit.ROW,
+                ModelFormats::isEmbedding);
     }
 
     private static boolean isEmbedding(Bytes output) {
@@ -123,7 +126,9 @@ final class ModelFormats {
 
     private static PieceFormat framed(int firstRows, int maxBytes, Predicate<Bytes> wellFormed) {
         return new FramedPieces(
-                new PieceFormat.Sizes(firstRows, 1, Pieces.MAX_ROWS, Pieces.MAX_ROWS, maxBytes), PieceFormat.Unit.ROW, wellFormed);
+                new PieceFormat.Sizes(firstRows, 1, Pieces.MAX_ROWS, Pieces.MAX_ROWS, maxBytes),
+                PieceFormat.Unit.ROW,
+                wellFormed);
     }
 
     private static boolean isGeneration(Bytes output) {
@@ -135,8 +140,10 @@ final class ModelFormats {
     }
 
     private record OnePrompt(PieceFormat.Sizes sizes) implements PieceFormat {
-@Override
-public Unit unit() { return Unit.TOKEN; }
+        @Override
+        public Unit unit() {
+            return Unit.TOKEN;
+        }
 
         @Override
         public Bytes request(List<Bytes> inputs) {
@@ -150,8 +157,10 @@ public Unit unit() { return Unit.TOKEN; }
     }
 
     private record SampleList(PieceFormat.Sizes sizes, SampleJson json) implements PieceFormat {
-@Override
-public Unit unit() { return Unit.ROW; }
+        @Override
+        public Unit unit() {
+            return Unit.ROW;
+        }
 
         @Override
         public Bytes request(List<Bytes> inputs) {

@@ -120,7 +120,8 @@ public final class ProgramMap implements AutoCloseable {
     /** Buys every row. */
     public Mapped buy(BatchPurchase purchase, Path out) {
         var format = new FramedPieces(
-                new PieceFormat.Sizes(FIRST_ROWS, 1, Pieces.MAX_ROWS, Integer.MAX_VALUE, FramedPieces.MAX_BYTES), PieceFormat.Unit.GAS,
+                new PieceFormat.Sizes(FIRST_ROWS, 1, Pieces.MAX_ROWS, Integer.MAX_VALUE, FramedPieces.MAX_BYTES),
+                PieceFormat.Unit.GAS,
                 ProgramMap::isJson);
         try {
             return summarize(Optional.of(purchase.buyRows(

@@ -33,7 +33,18 @@ public record PurchaseSummary(
         RowReuse reuse) {
     /** Of a job without rows. */
     public static final PurchaseSummary NOTHING = new PurchaseSummary(
-            Optional.empty(), Amount.ZERO, 0, 0, 0, 0, 0, Optional.empty(), "", List.of(), Optional.empty(), RowReuse.NONE);
+            Optional.empty(),
+            Amount.ZERO,
+            0,
+            0,
+            0,
+            0,
+            0,
+            Optional.empty(),
+            "",
+            List.of(),
+            Optional.empty(),
+            RowReuse.NONE);
 
     /** One provider's part; it is {@code discarded} after a false answer. */
     public record Supplied(Hash provider, SampleBound rows, Amount cost, boolean discarded) {}

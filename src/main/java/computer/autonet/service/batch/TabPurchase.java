@@ -194,8 +194,8 @@ final class TabPurchase {
                         .map(budget -> funds.available().min(budget.minus(budget.min(spent))))
                         .orElse(funds.available()));
         try (var keeper = new AnswerKeeper(journal, rows, cache, order.share());
-                var sellers =
-                        new TabMarket(at, order.payer().key(), funds.tab(), work.round(), order.providers(), limited);
+                var sellers = new TabMarket(
+                        at, order.payer().key(), funds.tab(), work.round(), order.providers(), limited, progress);
                 var patient = new PatientMarket(sellers, session.client().timer(), progress)) {
             if (order.share() > 0) {
                 var unused = local.load();

@@ -86,7 +86,8 @@ final class TextTask implements FileTask {
     public PieceFormat format() {
         PieceFormat format = ModelFormats.prompts(model.takesPieces());
         return format instanceof FramedPieces framed
-                ? new FramedPieces(framed.sizes(), framed.unit(), framed.wellFormed().and(columns::obeysFormat))
+                ? new FramedPieces(
+                        framed.sizes(), framed.unit(), framed.wellFormed().and(columns::obeysFormat))
                 : format;
     }
 

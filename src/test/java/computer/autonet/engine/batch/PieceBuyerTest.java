@@ -56,8 +56,6 @@ class PieceBuyerTest {
     private static final Hash FIRST = Hash.digest("first");
     private static final Hash SECOND = Hash.digest("second");
     private static final Amount AMPLE = Amount.ofTokens(10_000);
-    private static final PieceFormat FORMAT =
-            new FramedPieces(new PieceFormat.Sizes(2, 1, 2, 2, 1_000), PieceFormat.Unit.ROW, output -> true);
     private static final MarketModel ECHO = mapping(row -> switch (Pieces.Row.of(row)
             .text()) {
         case "bad" -> Pieces.Row.error("CONTEXT_EXCEEDED");
@@ -91,7 +89,10 @@ class PieceBuyerTest {
     private final Map<Hash, MarketModel> providers = new LinkedHashMap<>(Map.of(FIRST, ECHO));
     private final FakeMarket market = new FakeMarket();
     private final List<String> said = new ArrayList<>();
+    private PieceFormat format = format(2, PieceFormat.Unit.ROW);
     private MarketModel checker = ECHO;
+    private int rowUnits = 1;
+    private long seed = 1;
     private boolean keepGoing;
     private boolean checkGiven = true;
     private long share = BatchPolicy.DEFAULT_CHECK;
@@ -99,6 +100,8 @@ class PieceBuyerTest {
     private final class FakeMarket implements PieceMarket {
         final Map<Hash, RequestOutcome> log = new HashMap<>();
         final List<Long> challenged = new CopyOnWriteArrayList<>();
+        final List<OptionalInt> challengedRows = new CopyOnWriteArrayList<>();
+        Amount maxPiece = AMPLE.share(1_000, 1);
         long requests;
         long paid;
         long lostRequest;
@@ -129,7 +132,13 @@ class PieceBuyerTest {
             return new PieceMarket.Quotes(
                     providers.keySet().stream()
                             .map(address -> new ProviderQuote(
-                                    address, Amount.ofTokens(1), 2, AMPLE, AMPLE, AMPLE, convicted.contains(address)))
+                                    address,
+                                    Amount.ofTokens(1),
+                                    2,
+                                    AMPLE,
+                                    AMPLE,
+                                    maxPiece,
+                                    convicted.contains(address)))
                             .toList(),
                     0,
                     busySellers);
@@ -180,6 +189,7 @@ class PieceBuyerTest {
                 throw new IllegalStateException("killed");
             }
             challenged.add(request);
+            challengedRows.add(row);
             return terms().court();
         }
 
@@ -196,7 +206,14 @@ class PieceBuyerTest {
 
     private static MarketModel mapping(Function<Bytes, Pieces.Row> function) {
         return (request, units, cancelled) -> new MarketModel.Output(
-                Pieces.answer(Pieces.rows(request, 2).stream().map(function).toList()), units);
+                Pieces.answer(Pieces.rows(request, Pieces.MAX_ROWS).stream()
+                        .map(function)
+                        .toList()),
+                units);
+    }
+
+    private static PieceFormat format(int rows, PieceFormat.Unit unit) {
+        return new FramedPieces(new PieceFormat.Sizes(rows, 1, rows, 1_000, 100_000), unit, output -> true);
     }
 
     private static List<String> numbers(int count) {
@@ -207,8 +224,8 @@ class PieceBuyerTest {
     private List<String> buy(List<String> inputs, Amount budget) throws IOException {
         try (var rows = new RowSpool();
                 var journal = new BatchJournal(folder.resolve("journal"));
-                var local = new LocalPieces(rows, FORMAT, () -> checker)) {
-            inputs.forEach(text -> rows.add(new BatchRow(PieceRows.text(text), 1, 0, Bytes.EMPTY)));
+                var local = new LocalPieces(rows, format, () -> checker)) {
+            inputs.forEach(text -> rows.add(new BatchRow(PieceRows.text(text), rowUnits, 0, Bytes.EMPTY)));
             var policy = new BatchPolicy(
                     budget,
                     Optional.empty(),
@@ -219,9 +236,9 @@ class PieceBuyerTest {
                     10_000,
                     0);
             new PieceBuyer(
-                            new PieceBuyer.Job(rows, FORMAT, local, journal, policy, () -> 0, said::add),
+                            new PieceBuyer.Job(rows, format, local, journal, policy, () -> 0, said::add),
                             market,
-                            new Random(1))
+                            new Random(seed++))
                     .run(() -> {});
             List<String> outputs = new ArrayList<>();
             journal.results()
@@ -274,7 +291,7 @@ class PieceBuyerTest {
                         new AnswerFolder(folder, 0), RowIdentity.of(FIRST), source -> true, said::add)) {
             numbers(count).forEach(text -> rows.add(new BatchRow(PieceRows.text(text), 1, 0, Bytes.EMPTY)));
             try (RowPlan plan = JournalPlan.update(rows, journal, folder.resolve("plan"), cache, sampled);
-                    var local = new LocalPieces(plan.wanted(), FORMAT, () -> checker)) {
+                    var local = new LocalPieces(plan.wanted(), format, () -> checker)) {
                 var policy = new BatchPolicy(
                         budget,
                         Optional.empty(),
@@ -285,7 +302,7 @@ class PieceBuyerTest {
                         10_000,
                         0);
                 var buyer = new PieceBuyer(
-                        new PieceBuyer.Job(plan.wanted(), FORMAT, local, journal, policy, () -> 0, said::add),
+                        new PieceBuyer.Job(plan.wanted(), format, local, journal, policy, () -> 0, said::add),
                         market,
                         new Random(1));
                 plan.sample()
@@ -351,37 +368,97 @@ class PieceBuyerTest {
                 .hasMessageContainingAll("NO_PROVIDER", "3 sellers are busy with other jobs", "retry later");
     }
 
-    @Test
-    void batch05ABanStartsANewBlockOfTheSample() throws IOException {
-        try (var rows = new RowSpool();
-                var journal = new BatchJournal(folder.resolve("journal"));
-                var local = new LocalPieces(rows, FORMAT, () -> ECHO);
-                var loop = new BatchLoop()) {
-            rows.add(new BatchRow(PieceRows.text("a"), 1, 0, Bytes.EMPTY));
-            var policy = new BatchPolicy(
-                    AMPLE,
-                    Optional.empty(),
-                    BatchPolicy.Market.PROJECT,
-                    Optional.empty(),
-                    OptionalLong.of(share),
-                    false,
-                    10_000,
-                    0);
-            // A generator of zeros samples the first piece of each block.
-            var audit = new PieceAudit(
-                    new PieceBuyer.Job(rows, FORMAT, local, journal, policy, () -> 0, line -> {}),
-                    market,
-                    loop,
-                    new PieceScheduler(rows, FORMAT.sizes(), policy, 180_000, 0),
-                    () -> 0L);
-            var piece = new PieceScheduler.Piece(1, FIRST, new RowRange(0, 1), 1, AMPLE, 0, 0);
-            var sent = new BatchJournal.Sent(FIRST, FIRST, piece.rows(), 0, share, true);
-            audit.review(new BatchJournal.Bought(sent, 1, 1, AMPLE, FIRST, false, 0), audit.sample(piece));
-            assertThat(audit.sample(piece)).isPresent();
-            assertThat(audit.sample(piece)).isEmpty();
-            audit.reject(SECOND, 2, "ANSWER_FALSE", "it differs");
-            assertThat(audit.sample(piece)).isPresent();
+    private SampleBound bound() throws IOException {
+        try (var journal = new BatchJournal(folder.resolve("journal"))) {
+            return SampleBound.of(journal, journal.kept());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200,200", "2000,300", "9000,300"})
+    void batch05Batch19TheSampleHas300RowsOrAllOfATinyJob(int rows, int sampled) throws IOException {
+        format = format(100, PieceFormat.Unit.ROW);
+
+        assertThat(buy(numbers(rows), AMPLE)).isEqualTo(numbers(rows));
+        assertThat(bound().sampled()).isBetween((long) sampled, sampled + 40L);
+        assertThat(bound().maxFalseShare()).isLessThanOrEqualTo(0.01);
+    }
+
+    @Test
+    void batch05AGivenShareReplacesTheFixedSample() throws IOException {
+        format = format(100, PieceFormat.Unit.ROW);
+        share = Law.WHOLE / 100;
+
+        buy(numbers(9_000), AMPLE);
+
+        assertThat(bound().sampled()).isBetween(60L, 120L);
+    }
+
+    @Test
+    void batch07AContinuedJobCompletesItsSampleAndRecomputesNoRowTwice() throws IOException {
+        format = format(100, PieceFormat.Unit.ROW);
+        List<Bytes> recomputed = new CopyOnWriteArrayList<>();
+        checker = mapping(row -> {
+            recomputed.add(row);
+            return Pieces.Row.of(row);
+        });
+        assertThatThrownBy(() -> buy(numbers(4_000), Amount.ofTokens(2_000))).hasMessageContaining("2000 of 4000");
+        assertThat(bound().sampled()).isBetween(150L, 190L);
+
+        buy(numbers(4_000), AMPLE);
+
+        assertThat(bound().sampled()).isGreaterThanOrEqualTo(300);
+        assertThat(recomputed).doesNotHaveDuplicates().hasSizeLessThan(350);
+    }
+
+    @Test
+    void batch06OneFalseRowOfEachPieceIsChallengedOnceAndAsThatRow() throws IOException {
+        format = format(10, PieceFormat.Unit.ROW);
+        providers.put(
+                SECOND, mapping(row -> Pieces.Row.of(Pieces.Row.of(row).text().endsWith("7") ? Bytes.EMPTY : row)));
+
+        assertThat(buy(numbers(2_000), AMPLE)).isEqualTo(numbers(2_000));
+        assertThat(market.challengedRows).containsExactly(OptionalInt.of(7));
+    }
+
+    @Test
+    void market22ARowThatCostsAQuarterOfASlashIsAlwaysRecomputed() throws IOException {
+        format = format(10, PieceFormat.Unit.TOKEN);
+        rowUnits = 100;
+        share = 2;
+        market.maxPiece = Amount.ofTokens(1_000);
+        // The results state their tokens, and one of them is dear.
+        List<String> inputs = IntStream.range(0, 500)
+                .mapToObj(row ->
+                        "{\"text\":\"\",\"prompt_tokens\":1,\"completion_tokens\":" + (row == 345 ? 999 : 0) + "}")
+                .toList();
+        List<Bytes> recomputed = new CopyOnWriteArrayList<>();
+        checker = mapping(row -> {
+            recomputed.add(row);
+            return Pieces.Row.of(row);
+        });
+        providers.put(FIRST, (request, units, cancelled) -> {
+            Bytes answer = ECHO.answer(request, units, cancelled).bytes();
+            return new MarketModel.Output(answer, 10);
+        });
+
+        assertThat(buy(inputs, AMPLE)).isEqualTo(inputs);
+        assertThat(recomputed).contains(PieceRows.text(inputs.get(345))).hasSizeLessThan(10);
+    }
+
+    @Test
+    void batch06AProgramsProviderThatOverchargesAfterItsFirstPieceIsChallengedWithAPiece() {
+        format = format(10, PieceFormat.Unit.GAS);
+        rowUnits = 2;
+        market.maxPiece = Amount.ofTokens(100);
+        checker = (request, units, cancelled) -> ECHO.answer(request, units / 2, cancelled);
+        providers.put(
+                FIRST,
+                (request, units, cancelled) ->
+                        (market.requests == 1 ? checker : ECHO).answer(request, units, cancelled));
+
+        assertThatThrownBy(() -> buy(numbers(2_000), AMPLE)).hasMessageContainingAll("ANSWER_FALSE", "20 units for 10");
+        assertThat(market.challengedRows).containsExactly(OptionalInt.empty());
     }
 
     static Stream<MarketModel> cheats() {
@@ -458,6 +535,7 @@ class PieceBuyerTest {
         providers.put(SECOND, ECHO);
         assertThat(buy(numbers(2), AMPLE)).isEqualTo(numbers(2));
         assertThat(market.challenged).containsExactly(1L);
+        assertThat(market.challengedRows).singleElement().matches(OptionalInt::isPresent);
     }
 
     @Test

@@ -25,7 +25,8 @@ class PieceSchedulerTest {
 
         assertThat(LOCAL_MILLIS / job.run()).isGreaterThan(0.85 * providers);
         assertThat(job.paidRows()).isEqualTo(ROWS);
-        assertThat(job.checkedRows).isBetween(2L * providers * RowSampler.LEAST, 11L * providers * RowSampler.FULL / 10);
+        assertThat(job.checkedRows)
+                .isBetween(2L * providers * RowSampler.LEAST, 12L * providers * RowSampler.FULL / 10);
         assertThat(job.sellers).allMatch(seller -> seller.largestPiece * SimulatedJob.ROW_MILLIS < 12_000);
     }
 

@@ -137,8 +137,12 @@ final class SimulatedJob implements RowSizes {
                 checks.close(piece);
                 scheduler.answered(piece, piece.units(), now);
                 providers.put(piece.id(), seller.address);
-                double probability = Math.max((double) share / Law.WHOLE, checks.deterrent(seller.address, seller.price));
-                check(piece.id(), sample.of(seller.address).add(piece.id(), piece.units(), row -> probability, new BitSet()), checks);
+                double probability =
+                        Math.max((double) share / Law.WHOLE, checks.deterrent(seller.address, seller.price));
+                check(
+                        piece.id(),
+                        sample.of(seller.address).add(piece.id(), piece.units(), row -> probability, new BitSet()),
+                        checks);
                 checks.answered(seller.address, piece.id(), piece.reserved());
                 sample.required(progress(scheduler)).forEach((request, rows) -> check(request, rows, checks));
             }));

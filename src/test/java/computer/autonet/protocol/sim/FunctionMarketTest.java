@@ -22,6 +22,7 @@ import computer.autonet.client.market.PaidAnswer;
 import computer.autonet.client.market.RequestOutcome;
 import computer.autonet.codec.CodecException;
 import computer.autonet.codec.KnownVersions;
+import computer.autonet.engine.batch.BuyerSample;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.retention.BlobPruner;
 import computer.autonet.port.market.MarketModel;
@@ -51,11 +52,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Markets for functions, and payloads in blobs, on virtual time. */
@@ -271,11 +274,36 @@ class FunctionMarketTest {
     @Test
     @Tag("faults")
     @Tag("computing")
-    void market22FalsifyingAFewPiecesPaysOnlyAboveTheCostLimit() {
-        assertThat(new MarketCheating(1, MarketCheating.MAX_COST).falsifying(Set.of(1, 2)))
-                .isNegative();
-        assertThat(new MarketCheating(1, MarketCheating.MAX_COST.share(2, 1)).falsifying(Set.of(1)))
+    void market22FalsifyingAllOrOnlyTheDearestRowsPaysOnlyIfTheyAreSampledTooRarely() {
+        var job = new MarketCheating(1, MarketCheating.MAX_COST.share(9, 10));
+        assertThat(job.falsifying(Set.of(1, 2), 1)).isNegative();
+        assertThat(job.falsifying(Set.of(1, 2), 560)).isNegative();
+        assertThat(new MarketCheating(1, job.pieceCost(), MarketCheating.MAX_COST.share(8, 1))
+                        .falsifying(Set.of(1), 560))
                 .isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("faults")
+    @Tag("computing")
+    void market22ABuyerThatChallengesATrueRowLosesTheFees(boolean shown) {
+        assertThat(new MarketCheating(1, MarketCheating.MAX_COST).challengingTrueRow(shown))
+                .isEqualTo(-3);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SCATTERED_ROWS", "WHOLE_PIECES", "ONE_ROW_OF_EVERY_PIECE"})
+    @Tag("faults")
+    @Tag("computing")
+    void batch05AProviderThatFalsifiesOneRowInAHundredIsConvictedInNineJobsOfTen(BuyerSample.Cheat cheat) {
+        int jobs = 30;
+        long convicted = LongStream.rangeClosed(1, jobs)
+                .filter(seed -> new MarketCheating(seed, Amount.ofTokens(1)).convicts(cheat))
+                .count();
+        System.out.println(cheat + ": convicted in " + convicted + " of " + jobs + " jobs");
+
+        assertThat(convicted).isGreaterThanOrEqualTo(jobs * 9L / 10);
     }
 
     @Test

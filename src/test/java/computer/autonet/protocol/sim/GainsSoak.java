@@ -83,16 +83,17 @@ class GainsSoak {
         return said;
     }
 
-    /** A provider changes the pieces that it falsifies while that pays better. A buyer calls good answers unreadable. */
+    /** A provider changes the pieces that it falsifies, wholly or in their dearest rows, while that pays better. A buyer makes false challenges. */
     private static String searchMarket(long seed, SplittableRandom random) {
         var market = new MarketCheating(seed, MarketCheating.MAX_COST.share(random.nextInt(50, 101), 100));
+        int minTokens = List.of(1, 300, 560).get((int) (seed % 3));
         Set<Integer> best = Set.of();
         double most = Double.NEGATIVE_INFINITY;
         for (int change = 0; change < CHANGES; change++) {
             Set<Integer> changed = new TreeSet<>(best);
             changed.removeIf(piece -> random.nextBoolean());
             random.ints(2, 0, MarketCheating.PIECES).forEach(changed::add);
-            double now = market.falsifying(changed);
+            double now = market.falsifying(changed, minTokens);
             if (now > most) {
                 most = now;
                 best = changed;
@@ -100,14 +101,17 @@ class GainsSoak {
         }
         double withheld = market.withholding();
         double denied = market.callingUnreadable(1 + random.nextInt(MOST_CHEATS), random.nextBoolean());
+        double accused = market.challengingTrueRow(seed % 2 == 0);
         String said = String.format(
                 Locale.ROOT,
-                "%.2f ATN by falsifying pieces %s, %.2f by withholding, %.2f by calling answers unreadable",
+                "%.2f ATN by falsifying rows from %d tokens in pieces %s, %.2f by withholding, %.2f by calling answers unreadable, %.2f by challenging a true row",
                 most,
+                minTokens,
                 best,
                 withheld,
-                denied);
-        assertThat(List.of(most, withheld, denied)).as(said).allMatch(gain -> gain <= 0);
+                denied,
+                accused);
+        assertThat(List.of(most, withheld, denied, accused)).as(said).allMatch(gain -> gain <= 0);
         return said;
     }
 

@@ -339,7 +339,13 @@ class FileInferenceTest {
     void anEstimateAdvisesAgainstShortJobsOneMachineAndSlowUploads(
             double seconds, int machines, long bytes, String sooner) {
         var estimate = new JobEstimate(
-                new JobTiming(2, seconds, 0.1, 100, bytes, 0), machines, Amount.ofTokens(2), 0.05, 10, 0, 0);
+                new JobTiming(2, seconds, 10_000, 100, bytes, 0),
+                machines,
+                Amount.ofTokens(2),
+                BatchPolicy.DEFAULT_CHECK,
+                10,
+                0,
+                0);
 
         JobForecast.Comparison compared = estimate.compare(estimate.timing());
 
@@ -350,10 +356,10 @@ class FileInferenceTest {
     @ParameterizedTest
     @CsvSource({"5000000000,2000,true", "0,0,false"})
     void batch15AnEstimateCountsTheTransferOfTheWeights(long unpublished, long uploadSeconds, boolean local) {
-        var timing = new JobTiming(1, 2_000, 1, 1_000, 0, 0);
+        var timing = new JobTiming(1, 2_000, 1_000, 1_000, 0, 0);
 
         JobForecast.Comparison compared = new JobEstimate(
-                        timing, 8, Amount.ofTokens(1), 0.05, 10, 0, 0, 5_000_000_000L, unpublished)
+                        timing, 8, Amount.ofTokens(1), BatchPolicy.DEFAULT_CHECK, 10, 0, 0, 5_000_000_000L, unpublished)
                 .compare(timing);
 
         assertThat(compared.uploadSeconds()).isEqualTo(uploadSeconds);

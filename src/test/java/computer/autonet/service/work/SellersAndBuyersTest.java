@@ -85,7 +85,7 @@ class SellersAndBuyersTest {
                 false,
                 10_000,
                 0);
-        return new TabMarket(market, BUYER, fund(market).tab(), SoldFunction.ROUND, Set.of(), policy);
+        return new TabMarket(market, BUYER, fund(market).tab(), SoldFunction.ROUND, Set.of(), policy, line -> {});
     }
 
     @Test

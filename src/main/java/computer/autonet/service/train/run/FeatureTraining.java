@@ -187,7 +187,8 @@ public record FeatureTraining(
         int threads = options.settings().get(TrainOption.THREADS);
         int maxRows = (int) Math.max(FIRST_ROWS, Math.min(Pieces.MAX_ROWS, rows.count() / MIN_PIECES));
         var format = new FramedPieces(
-                new PieceFormat.Sizes(FIRST_ROWS, 1, maxRows, maxRows, FramedPieces.MAX_BYTES), PieceFormat.Unit.ROW,
+                new PieceFormat.Sizes(FIRST_ROWS, 1, maxRows, maxRows, FramedPieces.MAX_BYTES),
+                PieceFormat.Unit.ROW,
                 output -> PieceRows.floats(output)
                         .filter(values -> values.length == encoder.width())
                         .isPresent());
