@@ -244,7 +244,9 @@ final class PieceAudit {
         file(request, found.row(), filing -> {
             fault = Optional.of(new RefusedException(code, cause, filing.outcome));
             if (filing.filed) {
-                running.stream().filter(check -> check.provider.equals(provider)).forEach(check -> check.verdict.cancel(false));
+                running.stream()
+                        .filter(check -> check.provider.equals(provider))
+                        .forEach(check -> check.verdict.cancel(false));
             } else {
                 accused.remove(provider);
             }
