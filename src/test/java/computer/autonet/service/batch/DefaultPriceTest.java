@@ -101,7 +101,7 @@ class DefaultPriceTest {
     @Test
     void theEstimateAndTheJobsPolicyExpectIt() {
         JobMarkets job = job(BERT_BASE, "1", Optional.empty());
-        var timing = new JobTiming(1, 100, 1, 1_000, 0, 0);
+        var timing = new JobTiming(1, 100, 1_000, 1_000, 0, 0);
         var estimate = JobEstimate.of(job, timing, OptionalInt.empty()).compare(timing);
 
         assertThat(estimate.cost()).hasToString("0.079");
@@ -123,7 +123,7 @@ class DefaultPriceTest {
         JobMarkets packed =
                 job(new MarketFunction.Model(PackedForm.mark(Quantization.INT4.apply(large))), "1", Optional.empty());
         JobMarkets earlier = job(new MarketFunction.Model(Quantization.INT8.apply(large)), "1", Optional.empty());
-        var timing = new JobTiming(1, 2_000, 1, 1_000, 0, 0);
+        var timing = new JobTiming(1, 2_000, 1_000, 1_000, 0, 0);
         var first = JobEstimate.of(packed, timing, OptionalInt.of(8)).compare(timing);
         network.result(network.client().putBlob(BUYER, last));
         var stored = JobEstimate.of(packed, timing, OptionalInt.of(8)).compare(timing);
