@@ -250,6 +250,15 @@ class GoldenJournalTest {
             "ProjectState.Founded.jurorFees",
             "SolverState.provided");
 
+    /** The same for rules version 7. */
+    private static final Set<String> WITH_VERSION_7 = Set.of(
+            "MarketCommand.Answer.rows",
+            "MarketCommand.ChallengeAnswer.row",
+            "MarketEvent.Challenged.confidential",
+            "MarketProvider.raises",
+            "MarketRequest.commitsRows",
+            "SoldFunction.name");
+
     private static final Map<Class<?>, Object> ABSENT = Map.of(
             Optional.class,
             Optional.empty(),
@@ -265,6 +274,7 @@ class GoldenJournalTest {
             false);
 
     private boolean inVersion6;
+    private boolean inVersion7;
     private Optional<Type> extension = Optional.empty();
     private Asset asset = Asset.ATN;
 
@@ -284,6 +294,15 @@ class GoldenJournalTest {
                 now.put(name + ".inVersion6", bytes);
             }
         });
+        extension = Optional.of(SoldFunction.class);
+        SortedMap<String, String> sixth = samples();
+        inVersion7 = true;
+        samples().forEach((name, bytes) -> {
+            if (!bytes.equals(sixth.get(name))) {
+                now.put(name + ".inVersion7", bytes);
+            }
+        });
+        inVersion7 = false;
         inVersion6 = false;
         extension = Optional.empty();
         // What counts amounts is there twice: of ATN, as before there were other assets, and of another one.
@@ -572,7 +591,9 @@ class GoldenJournalTest {
         List<Class<?>> types = new ArrayList<>();
         for (RecordComponent component : c.getRecordComponents()) {
             types.add(component.getType());
-            if (!inVersion6 && WITH_VERSION_6.contains(name(c) + "." + component.getName())) {
+            String qualified = name(c) + "." + component.getName();
+            if ((!inVersion6 && WITH_VERSION_6.contains(qualified))
+                    || (!inVersion7 && WITH_VERSION_7.contains(qualified))) {
                 values.add(ABSENT.get(component.getType()));
                 continue;
             }

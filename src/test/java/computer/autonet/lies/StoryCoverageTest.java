@@ -38,6 +38,7 @@ class StoryCoverageTest {
             Map.entry(
                     "bridge create, bridge relay, BridgeRelayer, BridgeVoter",
                     "needs deployed contracts; the steps BridgeSetup and bridge watch make the same reads"),
+            Map.entry("AnswerAcknowledger", "names only answers that its journal has; the step infer --input runs it"),
             Map.entry("Certifier", "makes the checkpoints; SigningGuardTest lies to it"),
             Map.entry("Node", "trusts itself"));
 

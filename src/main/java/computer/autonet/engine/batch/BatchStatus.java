@@ -87,6 +87,15 @@ final class BatchStatus implements AutoCloseable {
         sayOnce("waiting for cheaper providers: " + refusal.detail() + "; " + refusal.remedy());
     }
 
+    void waitForDisk(RefusedException refusal) {
+        if (said.add(refusal.code())) {
+            job.progress()
+                    .accept("waiting for disk space, for up to " + Unit.TIME.write(terms.lockMillis()) + ": "
+                            + refusal.detail()
+                            + "; the node deletes the answers that this job has stored once they are settled");
+        }
+    }
+
     void waitFor(boolean room, int busySellers) {
         if (busySellers > 0) {
             sayOnce("no seller has taken this job yet, and " + BusySellers.describe(busySellers)

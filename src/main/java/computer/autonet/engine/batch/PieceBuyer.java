@@ -5,6 +5,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.market.AvoidedProviders;
+import computer.autonet.client.market.MarketPayload;
 import computer.autonet.client.market.PaidAnswer;
 import computer.autonet.client.market.RequestOutcome;
 import computer.autonet.engine.market.AnswerExaminer;
@@ -56,6 +57,11 @@ public final class PieceBuyer {
     private long activeMillis;
     private Optional<RefusedException> lastFailure = Optional.empty();
     private Optional<RefusedException> tabSpent = Optional.empty();
+
+    /** The node's last refusal for lack of space, until a piece is answered. */
+    private Optional<RefusedException> diskFull = Optional.empty();
+
+    private long pausedUntilMillis = Long.MIN_VALUE;
 
     /** {@code random} draws the secret sample. */
     public PieceBuyer(Job job, PieceMarket market, RandomGenerator random) {
@@ -192,6 +198,7 @@ public final class PieceBuyer {
 
     private void dispatch() {
         while (tabSpent.isEmpty()
+                && now() >= pausedUntilMillis
                 && audit.failedRow().isEmpty()
                 && !audit.checks().areBehind(scheduler.meanRate())) {
             Optional<PieceScheduler.Piece> next =
@@ -227,6 +234,9 @@ public final class PieceBuyer {
             saltHash.ifPresent(journal::addUnpaid);
             unpaid(piece, unpaid.reason());
             return;
+        }
+        if (now() >= pausedUntilMillis) {
+            diskFull = Optional.empty();
         }
         PaidAnswer answer = paid(piece, outcome);
         boolean readable = outcome instanceof RequestOutcome.Answered;
@@ -267,6 +277,11 @@ public final class PieceBuyer {
             // Another command has spent from the same tab.
             tabSpent = Optional.of(reason);
             scheduler.refused(piece);
+        } else if (reason.code().equals(MarketPayload.DISK_FULL)) {
+            diskFull = Optional.of(reason);
+            pausedUntilMillis = now() + job.policy.pieceMillis();
+            status.waitForDisk(reason);
+            scheduler.refused(piece);
         } else if (reason.is(Code.NO_CAPACITY) || reason.is(Code.EXPIRED)) {
             scheduler.refused(piece);
         } else {
@@ -292,6 +307,13 @@ public final class PieceBuyer {
                     "run the command again, with a --budget for the rest");
         }
         MarketTerms terms = market.terms();
+        if (diskFull.isPresent()) {
+            // BLOB-21: by then the node has deleted all that this job has bought.
+            if (now() - activeMillis > terms.lockMillis()) {
+                throw diskFull.get();
+            }
+            return;
+        }
         boolean busy = obstacle == PieceScheduler.Obstacle.BUSY;
         // Once providers have come and are of no use, others are less likely to follow.
         long arrival = job.policy.startMillis()

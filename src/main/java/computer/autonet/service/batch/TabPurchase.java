@@ -7,6 +7,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.market.MarketClient;
+import computer.autonet.engine.batch.AnswerAcknowledger;
 import computer.autonet.engine.batch.AnswerCache;
 import computer.autonet.engine.batch.AnswerFolder;
 import computer.autonet.engine.batch.AnswerKeeper;
@@ -213,8 +214,16 @@ final class TabPurchase {
                     .ifPresent(sample -> buyer.startWith(
                             sample,
                             output -> MarketJson.read(output).path("text").asText()));
+            var acknowledger = new AnswerAcknowledger(at, order.payer().key(), funds.tab(), journal);
             try {
-                buyer.run(() -> keeper.update(buyer::isCleared));
+                buyer.run(() -> {
+                    keeper.update(buyer::isCleared);
+                    acknowledger.update();
+                });
+                acknowledger.finish();
+            } catch (RefusedException e) {
+                acknowledger.finish();
+                throw e;
             } finally {
                 fault = buyer.fault().or(() -> fault);
                 keeper.update(buyer::isCleared);

@@ -33,6 +33,7 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketEvent;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.SoldFunction;
@@ -56,6 +57,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A function's market on a real node with retention, and on one with earlier rules. */
 @Tag("faults")
@@ -68,9 +71,12 @@ class FunctionMarketNodeTest {
     @TempDir
     Path folder;
 
-    @Test
-    void market23Retain13PayloadsDisappearWhetherOrNotARequestNamesThem() throws Exception {
-        String settings = "autonet { blobs.retention = 3s, overlay.sweep-every = 1s }";
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void market23Retain13Retain14PayloadsDisappearAfterTheRetentionTimeOrOnceTheyAreAcknowledged(boolean acknowledged)
+            throws Exception {
+        String settings =
+                "autonet { overlay.sweep-every = 1s, blobs.retention = " + (acknowledged ? "0d" : "3s") + " }";
         new StaffedNode(folder, settings, Optional.empty()).run(KnownVersions.latest(), node -> {
             NetworkClient client = node.client();
             Hash buyer = BUYER.identity().address();
@@ -92,21 +98,22 @@ class FunctionMarketNodeTest {
             BlobId unnamed = Town.get(MarketPayload.store(client, BUYER, buyer, INPUT, true))
                     .blob()
                     .orElseThrow();
-            List<BlobId> named = buy(market);
+            List<BlobId> named = buy(market, acknowledged);
 
-            for (BlobId payload : List.of(unnamed, named.get(0), named.get(1))) {
+            for (BlobId payload : acknowledged ? named : List.of(unnamed, named.get(0), named.get(1))) {
                 Patience.await(
                         "the deletion of " + payload,
                         30,
                         () -> Town.get(client.findBlob(payload)).isEmpty());
             }
+            assertThat(Town.get(client.findBlob(unnamed)).isPresent()).isEqualTo(acknowledged);
             assertThat(List.of(description, ordinary))
                     .allMatch(blob -> Town.get(client.findBlob(blob)).isPresent());
         });
     }
 
     /** Returns the input and the answer of one purchase. */
-    private static List<BlobId> buy(MarketClient market) {
+    private static List<BlobId> buy(MarketClient market, boolean acknowledged) {
         MarketModel echo = (request, units, cancelled) -> new MarketModel.Output(request, units);
         var listing = new InferenceProvider.Listing(Amount.ofTokens(1), Amount.ofTokens(200), 1, 0);
         Hash seller = SELLER.identity().address();
@@ -117,6 +124,12 @@ class FunctionMarketNodeTest {
                 var buyer = MarketBuyer.open(market, BUYER, Amount.ofTokens(1))) {
             var bought = (RequestOutcome.Answered) market.await(buyer.send(
                     seller, Tables.at(market.state().providers(), seller).offer(), INPUT, 1, salt -> {}));
+            if (acknowledged) {
+                market.submit(
+                        BUYER,
+                        new MarketCommand.Acknowledge(
+                                buyer.tab(), List.of(bought.answer().request())));
+            }
             return List.of(
                     LoggedRequest.read(market, bought.answer().request())
                             .payload()

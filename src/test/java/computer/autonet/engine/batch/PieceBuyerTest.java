@@ -35,10 +35,12 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -91,6 +93,7 @@ class PieceBuyerTest {
     private final List<String> said = new ArrayList<>();
     private PieceFormat format = format(2, PieceFormat.Unit.ROW);
     private MarketModel checker = ECHO;
+    private LongSupplier clock = () -> 0;
     private int rowUnits = 1;
     private long seed = 1;
     private boolean keepGoing;
@@ -109,6 +112,7 @@ class PieceBuyerTest {
         volatile boolean courtIsDown;
         Set<Hash> convicted = Set.of();
         int busySellers;
+        int fullUploads;
 
         @Override
         public MarketTerms terms() {
@@ -150,6 +154,9 @@ class PieceBuyerTest {
             long number = ++requests;
             Hash salt = Hash.digest("salt " + number);
             journal.accept(salt);
+            if (fullUploads-- > 0) {
+                return new RequestOutcome.Unpaid(new RefusedException("DISK_FULL", "the disk is nearly full", "wait"));
+            }
             if (number != lostRequest || lostArrives) {
                 log.put(salt, outcome(number, provider, request, units));
             }
@@ -236,7 +243,7 @@ class PieceBuyerTest {
                     10_000,
                     0);
             new PieceBuyer(
-                            new PieceBuyer.Job(rows, format, local, journal, policy, () -> 0, said::add),
+                            new PieceBuyer.Job(rows, format, local, journal, policy, clock, said::add),
                             market,
                             new Random(seed++))
                     .run(() -> {});
@@ -263,6 +270,20 @@ class PieceBuyerTest {
         providers.put(SECOND, ECHO);
         assertThat(buy(numbers(800), AMPLE)).isEqualTo(numbers(800));
         assertThat(market.paid - wasted).isEqualTo(800);
+    }
+
+    @Test
+    void blob21AJobNamesAFullDiskAndWaitsForItButNotForEver() throws IOException {
+        var millis = new AtomicLong();
+        clock = () -> millis.addAndGet(market.fullUploads > 100 ? 100_000 : 1_000);
+        market.fullUploads = 1_000;
+        assertThatThrownBy(() -> buy(numbers(4), AMPLE)).hasMessageStartingWith("DISK_FULL");
+
+        said.clear();
+        market.fullUploads = 3;
+        assertThat(buy(numbers(4), AMPLE)).isEqualTo(numbers(4));
+        assertThat(market.paid).isEqualTo(4);
+        assertThat(said).singleElement().asString().contains("waiting for disk space", "the disk is nearly full");
     }
 
     @Test

@@ -26,6 +26,7 @@ import computer.autonet.protocol.market.MarketEvent;
 import computer.autonet.protocol.market.MarketOffer;
 import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.protocol.market.MarketRules;
+import computer.autonet.protocol.market.MarketStakes;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.RowRoot;
@@ -173,7 +174,7 @@ final class SimulatedSeller implements RowSizes {
                 own.offer().capacity(),
                 own.room(),
                 own.stake().share(1, 2),
-                own.stake().share(1, 300),
+                MarketStakes.maxPieceCost(own.stake(), law),
                 false)));
     }
 
