@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 from .errors import AutonetError, AutonetWarning
 from .inference import infer, predict
 from .progress import Progress
+from .receipts import receipt, verify
 from .trained import TrainedModel, load
 from .training import cancel, train
 
@@ -79,7 +80,9 @@ __all__ = [
     "infer",
     "load",
     "predict",
+    "receipt",
     "train",
+    "verify",
     "verify_balance",
     "verify_chain",
 ]

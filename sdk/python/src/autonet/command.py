@@ -76,8 +76,8 @@ def _flags(program: str, command: str, options: Mapping[str, Any]) -> Iterator[s
             value = given.item() if getattr(given, "dtype", None) == "bool" else given
             if value is True:
                 yield flag(keyword)
-            elif value is False and keyword in ("chat", "normalize"):
-                # The model decides these by default, so leaving the flag out would not turn them off.
+            elif value is False and keyword in ("chat", "normalize", "receipts"):
+                # These may be on by default, so leaving the flag out would not turn them off.
                 yield flag("no_" + keyword)
             elif value is False:
                 _require_switch(program, command, flag(keyword))

@@ -3,6 +3,7 @@ package computer.autonet.api;
 import computer.autonet.base.ProcessId;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.service.receipt.ReceiptCheck;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainingOutcome;
 import computer.autonet.service.train.TrainingResult;
@@ -100,8 +101,14 @@ public final class Autonet {
     /**
      * Checks a model folder, or a zip archive of it, against its record and any given data. A difference is a result. A model that
      * cannot be checked throws {@code RECORD_MISSING}, {@code RECORD_MALFORMED} or {@code NOT_REPEATABLE}.
+     *
+     * <p>Any other file is checked as a {@link #receipt}, or with data as a result of {@link #infer}. One that cannot be checked throws
+     * {@code RECEIPT_INVALID} or {@code RECEIPT_MISSING}.
      */
     public static VerifyResult verify(Path model, VerifyOptions options, Consumer<? super Progress> listener) {
+        if (options.recompute || ReceiptCheck.appliesTo(model)) {
+            return ReceiptCalls.verify(model, options, listener);
+        }
         var call = new TrainingCall(listener);
         ModelVerification.Verdict verdict =
                 call.run(new ModelVerification(model, options.files, options.encoding, options.threads, call)::run);
@@ -116,6 +123,16 @@ public final class Autonet {
     /** Buys a model's results for a file from a network's providers, which read its rows. After a failure, the same call continues. */
     public static InferResult infer(InferOptions options, Consumer<? super Progress> listener) {
         return new InferCall(options, listener).buy();
+    }
+
+    /**
+     * Proves one row of a file that {@link #infer} wrote, and reveals no other. Returns the receipt's JSON, for {@link #verify}.
+     *
+     * @param data the file that the job read
+     * @param row counts the inputs from 0
+     */
+    public static String receipt(Path out, Path data, long row) {
+        return ReceiptCalls.receipt(out, data, row);
     }
 
     /** Writes the same bytes as {@link #infer} on this machine, and ignores the options for buying. After a failure, the same call continues. */

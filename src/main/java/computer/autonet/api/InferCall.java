@@ -7,6 +7,7 @@ import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.service.batch.BatchOrder;
 import computer.autonet.service.batch.BatchPurchase;
 import computer.autonet.service.batch.FileInference;
+import computer.autonet.service.batch.FileReceipts;
 import computer.autonet.service.batch.FileRequest;
 import computer.autonet.service.batch.JobForecast;
 import computer.autonet.service.batch.JobModel;
@@ -130,7 +131,8 @@ final class InferCall {
                     BatchOrder.Consent.of(values.model, values.publishModel, values.allowSameAnswer));
             FileRequest request = request();
             try (Session session = NetworkSessions.open(values.gateway.orElseThrow())) {
-                var purchase = new BatchPurchase(session, order, values.cache, this::progress);
+                var purchase = new BatchPurchase(
+                        session, order, values.cache, FileReceipts.Mode.of(values.receipts), this::progress);
                 JobModel model = new JobModels(purchase, values.threads, () -> DispatchingTrainer.withThreads(1))
                         .find(values.model, values.round, values.predict.quantization(), request.use());
                 return work.apply(new FileInference(model, request, this::progress), purchase);

@@ -46,6 +46,7 @@ public final class InferOptions {
         boolean keepGoing;
         boolean publishModel;
         boolean allowSameAnswer;
+        Optional<Boolean> receipts = Optional.empty();
         boolean embed;
         boolean probabilities;
         PredictOptions predict = PredictOptions.defaults();
@@ -186,6 +187,11 @@ public final class InferOptions {
     /** Buys all rows, even if a sample of 100 has only one of the {@link #choices}. */
     public InferOptions allowSameAnswer(boolean enabled) {
         return with(next -> next.allowSameAnswer = enabled);
+    }
+
+    /** Receipts are saved beside the result by default. False saves none, and true also buys kept answers again that have none. */
+    public InferOptions receipts(boolean wanted) {
+        return with(next -> next.receipts = Optional.of(wanted));
     }
 
     /** Allows only answers of this JSON schema, whose fields become columns. */

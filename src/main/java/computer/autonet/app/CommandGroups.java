@@ -34,7 +34,7 @@ final class CommandGroups {
 
     private static final List<Group> GROUPS = List.of(
             new Group("Train and use models", "train", "verify", "predict", "serve", "mcp", "data", "demo"),
-            new Group("Run a project on a network", "project", "task", "model", "infer", "market"),
+            new Group("Run a project on a network", "project", "task", "model", "infer", "receipt", "market"),
             new Group("Earn with your machine", "worker", "device", "provider", "watchdog", "judge", "committee"),
             new Group("Manage keys and money", "key", "account", "mandate", "id", "bridge"),
             new Group("Store files and run programs", "blob", "program", "cloud"),

@@ -11,6 +11,7 @@ import computer.autonet.cli.console.ConsoleCommand;
 import computer.autonet.cli.device.DeviceCommand;
 import computer.autonet.cli.identity.IdCommands;
 import computer.autonet.cli.infer.InferCommand;
+import computer.autonet.cli.infer.ReceiptCommand;
 import computer.autonet.cli.market.MarketCommands;
 import computer.autonet.cli.market.ModelPublishCommand;
 import computer.autonet.cli.market.ProgramMapCommand;
@@ -211,6 +212,7 @@ public final class Main implements Runnable {
         commands.put("market", () -> new MarketCommands(context));
         commands.putAll(ClientCommands.commands(context));
         commands.put("infer", () -> new InferCommand(context));
+        commands.put("receipt", ReceiptCommand::new);
         commands.put("verify", () -> new VerifyCommand(BridgeCommands::readChain).with(new ModelVerifyFlags()));
         return commands;
     }

@@ -28,6 +28,7 @@ public final class JobReports {
     public static Report add(Report report, JobResult result) {
         result.purchase().ifPresent(purchase -> add(report, purchase));
         add(report, result.output(), result.destination());
+        report.with("receipts", result.receipts());
         if (result.purchase().isEmpty()) {
             add(report, result.reuse());
         }

@@ -35,15 +35,17 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         mixinStandardHelpOptions = true,
         description = {
-            "Check a model folder or an export, without a node.",
+            "Check a model folder, a receipt, a bought file or an export, without a node.",
             "A model's files are compared with its record. With --data it is also trained again.",
+            "A receipt's signature is checked, and with --data that of every row of a bought file. --recompute also runs the model.",
             "An export's signatures, hashes, decisions, state roots, blobs and sums of money are checked.",
             "The export of train has only its project; the line 'not covered' says what that leaves unchecked."
         },
         footer = {
             "Example: autonet verify model --data examples/penguins.csv",
+            "         autonet verify row-7.json --recompute",
             "         autonet verify audit",
-            "Exit 0: valid. 1: invalid. 2: the folder cannot be checked."
+            "Exit 0: valid. 1: invalid. 2: it cannot be checked."
         })
 public final class VerifyCommand implements Callable<Integer> {
     /** The flags and the check for a model folder, which need more than a client command may load. */
@@ -74,8 +76,9 @@ public final class VerifyCommand implements Callable<Integer> {
     OutputOptions output = new OutputOptions();
 
     @Parameters(
-            paramLabel = "DIR",
-            description = "A model folder or a zip of it, or the output folder of autonet export.")
+            paramLabel = "PATH",
+            description =
+                    "A model folder or a zip of it, a receipt, a result of infer, or the output folder of autonet export.")
     Path folder = Path.of("");
 
     @Option(
@@ -140,7 +143,9 @@ public final class VerifyCommand implements Callable<Integer> {
                 .findFirst()
                 .ifPresent(flag -> {
                     throw CliException.users(
-                            "FLAG_INVALID", flag + " applies to an export, and not to a model", "leave it out");
+                            "FLAG_INVALID",
+                            flag + " applies to an export, and not to a model or a receipt",
+                            "leave it out");
                 });
         return folder;
     }

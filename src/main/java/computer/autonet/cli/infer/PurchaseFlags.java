@@ -16,6 +16,7 @@ import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.service.batch.BatchOrder;
 import computer.autonet.service.batch.BatchPurchase;
 import computer.autonet.service.batch.FileInference;
+import computer.autonet.service.batch.FileReceipts;
 import computer.autonet.service.batch.FileRequest;
 import computer.autonet.service.batch.JobModel;
 import computer.autonet.service.batch.JobModels;
@@ -72,6 +73,14 @@ final class PurchaseFlags {
             names = "--allow-same-answer",
             description = "With --choices: buy all rows, even if a sample of 100 has only one answer.")
     boolean allowSameAnswer;
+
+    @Option(
+            names = "--receipts",
+            negatable = true,
+            description =
+                    "Receipts are saved beside --out by default. --receipts also buys kept answers again that have none.")
+    @Nullable
+    Boolean receipts;
 
     @Mixin
     BatchFlags buyer = new BatchFlags();
@@ -155,6 +164,7 @@ final class PurchaseFlags {
                     session,
                     order,
                     cache.settings(),
+                    FileReceipts.Mode.of(Optional.ofNullable(receipts)),
                     caller.isPresent() ? caller.get()::progress : call.output()::progress);
             JobModel found = new JobModels(purchase, threads, context.trainer())
                     .find(Optional.ofNullable(model), call.round(), text.quantization(), use(call, request.isEmpty()));
@@ -200,6 +210,7 @@ final class PurchaseFlags {
                             "--keep-going",
                             "--piece-time",
                             "--journal",
+                            "--receipts",
                             "--embed",
                             "--chat",
                             "--no-chat",

@@ -6,6 +6,7 @@ import computer.autonet.api.Progress;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.audit.VerifyCommand;
 import computer.autonet.cli.infer.InferCommand;
+import computer.autonet.cli.infer.ReceiptCommand;
 import computer.autonet.cli.project.ProjectCommands;
 import computer.autonet.cli.train.ModelVerifyFlags;
 import computer.autonet.cli.train.PredictCommand;
@@ -58,6 +59,7 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
             case "train" -> new TrainCommand();
             case "infer" -> new PipedInfer(call).command();
             case "project" -> ClientCommands.line(new ProjectCommands(StandardContext.create()), "close");
+            case "receipt" -> new ReceiptCommand();
             case "verify" -> new VerifyCommand().with(new ModelVerifyFlags());
             default -> new PredictCommand();
         };
@@ -83,6 +85,8 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
                 models.makeRoomForTraining();
                 line.getOut()
                         .println(flags.run(verify.modelFolder(), call::report).json());
+            } else if (line.getCommand() instanceof ReceiptCommand receipt) {
+                return receipt.call();
             } else if (line.getCommand() instanceof InferCommand infer) {
                 models.makeRoomForTraining();
                 return infer.call();

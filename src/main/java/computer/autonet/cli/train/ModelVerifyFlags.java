@@ -11,6 +11,7 @@ import computer.autonet.cli.audit.VerifyCommand;
 import computer.autonet.cli.progress.ProgressTicker;
 import computer.autonet.cli.progress.Screen;
 import computer.autonet.ml.folder.RecordedFolder;
+import computer.autonet.service.receipt.ReceiptCheck;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.output.OutputOptions;
@@ -24,12 +25,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The part of {@code autonet verify} that checks a model folder. */
+/** The part of {@code autonet verify} that checks a model folder, a receipt or a bought file. */
 public final class ModelVerifyFlags implements VerifyCommand.ModelCheck {
     @Option(
             names = "--data",
             paramLabel = "DATA",
-            description = "The training data, or the environment of a model that learned from one.")
+            description =
+                    "The training data, the environment of a model that learned from one, or the input of a bought file.")
     @Nullable
     Path data;
 
@@ -66,7 +68,7 @@ public final class ModelVerifyFlags implements VerifyCommand.ModelCheck {
             names = "--base",
             paramLabel = "PATH",
             description =
-                    "The base model, if it was a local folder or an ONNX file. Default: the copy in the model folder.")
+                    "The base model, if it was a local folder or an ONNX file. Default: the copy in the model folder. With --recompute, the model, if it is not on the Hub.")
     @Nullable
     Path base;
 
@@ -80,20 +82,28 @@ public final class ModelVerifyFlags implements VerifyCommand.ModelCheck {
     @Option(
             names = "--threads",
             paramLabel = "N",
-            description = "Threads for training again. Default: one per core, at most 8.")
+            description = "Threads for training again or recomputing. Default: one per core, at most 8.")
     @Nullable
     Integer threads;
+
+    @Option(
+            names = "--recompute",
+            description =
+                    "For a receipt or a bought file: also run the model on this machine, and download it if necessary.")
+    boolean recompute;
 
     @Override
     public boolean appliesTo(Path folder) {
         return Stream.of(data, validation, test, probe, reward, from, base, encoding, threads)
                         .anyMatch(Objects::nonNull)
-                || RecordedFolder.isModel(folder);
+                || recompute
+                || RecordedFolder.isModel(folder)
+                || ReceiptCheck.appliesTo(folder);
     }
 
     /** Runs the check without printing. An interrupt cancels it. */
     public VerifyResult run(Path folder, Consumer<Progress> listener) {
-        VerifyOptions options = VerifyOptions.defaults();
+        VerifyOptions options = VerifyOptions.defaults().recompute(recompute);
         options = data == null ? options : options.data(data);
         options = validation == null ? options : options.validation(validation);
         options = test == null ? options : options.test(test);
@@ -120,7 +130,8 @@ public final class ModelVerifyFlags implements VerifyCommand.ModelCheck {
         output.raw(output.json() ? result.json() + System.lineSeparator() : text(result));
         result.problem()
                 .ifPresent(problem -> output.progress("DOES_NOT_HOLD: " + problem
-                        + "; check that you have the original files, and otherwise do not rely on this model"));
+                        + "; check that you have the original files, and otherwise do not rely on "
+                        + (ReceiptCheck.appliesTo(folder) ? "them" : "this model")));
         return result.holds() ? 0 : CliException.OURS;
     }
 

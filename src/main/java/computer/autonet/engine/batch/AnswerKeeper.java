@@ -1,5 +1,6 @@
 package computer.autonet.engine.batch;
 
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.protocol.law.Law;
@@ -57,9 +58,16 @@ public final class AnswerKeeper implements AutoCloseable {
     private void keep(BatchJournal.Bought piece) {
         if (cache.isEnabled()) {
             var source = new AnswerCache.Source(piece.sent().provider(), journal.isChecked(piece) ? Law.WHOLE : share);
-            copied = copied.thenRunAsync(
-                    () -> cache.add(source, rows, piece.sent().rows(), journal.results(piece)), copier);
+            copied = copied.thenRunAsync(() -> copy(piece, source), copier);
         }
+    }
+
+    private void copy(BatchJournal.Bought piece, AnswerCache.Source source) {
+        RowRange range = piece.sent().rows();
+        Bytes proof = journal.proof(piece)
+                .map(found -> found.withSeeds(cache.identity(), rows, range).toBytes())
+                .orElse(Bytes.EMPTY);
+        cache.add(source, rows, range, journal.results(piece), proof);
     }
 
     /** Waits until the cache has every piece that has passed, also after an interrupt. */

@@ -58,7 +58,15 @@ public final class BatchJournal implements AutoCloseable {
 
     /** A paid answer. With {@code hasErrors}, one of its rows has an error for a result. */
     public record Bought(
-            Sent sent, long request, int units, Amount cost, Hash answer, boolean hasErrors, long position) {
+            Sent sent,
+            long request,
+            int units,
+            Amount cost,
+            Hash answer,
+            boolean hasErrors,
+            long position,
+            int number,
+            int proofBytes) {
         public int size() {
             return (int) sent.rows.size();
         }
@@ -113,7 +121,9 @@ public final class BatchJournal implements AutoCloseable {
                         new Amount(new BigInteger(RecordBytes.text(head))),
                         RecordBytes.hash(head),
                         head.getLong() != 0,
-                        position);
+                        position,
+                        bought.size(),
+                        head.remaining());
                 bought.add(piece);
                 cost = cost.plus(piece.cost);
             }
@@ -172,7 +182,12 @@ public final class BatchJournal implements AutoCloseable {
                 .put(answer.cost().units().toString())
                 .put(Hash.digest(answer.output().toArray()).bytes())
                 .put(results.stream().anyMatch(Pieces.Row::failed) ? 1 : 0);
-        RecordBytes entry = entry(Entry.BOUGHT).put(Bytes.of(head.toArray()));
+        // RECEIPT-05: the proof ends the head, where release 0.6 has nothing.
+        Bytes proof = answer.rows()
+                .filter(rows -> rows.inPiece() && rows.tree().size() == results.size())
+                .map(rows -> PieceProof.of(rows).toBytes())
+                .orElse(Bytes.EMPTY);
+        RecordBytes entry = entry(Entry.BOUGHT).put(Bytes.join(Bytes.of(head.toArray()), proof));
         results.forEach(row -> entry.put(row.code()).put(row.bytes()));
         append(entry);
         return bought.get(bought.size() - 1);
@@ -366,7 +381,28 @@ public final class BatchJournal implements AutoCloseable {
     }
 
     List<RowResult> results(Bought piece) {
-        return answeredRows(piece).stream().map(RowResult::of).toList();
+        List<RowResult> results = new ArrayList<>();
+        for (Pieces.Row row : answeredRows(piece)) {
+            RowResult result = RowResult.of(row);
+            results.add(
+                    piece.proofBytes == 0 ? result : result.at(new ProofPlace(false, piece.number, results.size())));
+        }
+        return results;
+    }
+
+    synchronized Bought bought(int number) {
+        return bought.get(number);
+    }
+
+    /** Empty unless the provider has committed to each row. It lacks the rows' seeds. */
+    Optional<PieceProof> proof(Bought piece) {
+        if (piece.proofBytes == 0) {
+            return Optional.empty();
+        }
+        ByteBuffer in = body(piece.position);
+        byte[] stored = new byte[piece.proofBytes];
+        in.get(in.position() - stored.length, stored);
+        return Optional.of(PieceProof.parse(Bytes.of(stored)));
     }
 
     List<Pieces.Row> answeredRows(Bought piece) {

@@ -6,12 +6,14 @@ import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.batch.AnswerCache;
 import computer.autonet.engine.batch.BatchJournal;
 import computer.autonet.engine.batch.BatchPolicy;
+import computer.autonet.engine.batch.JobProofs;
 import computer.autonet.engine.batch.JournalPlan;
 import computer.autonet.engine.batch.RowFailedException;
 import computer.autonet.engine.batch.RowIdentity;
 import computer.autonet.engine.batch.RowPlan;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
+import computer.autonet.support.InterruptOnExit;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.support.Plural;
 import java.util.Collections;
@@ -58,6 +60,9 @@ final class BatchJob implements AutoCloseable {
         folder = JournalFolder.open(order.journals(), id(markets, rows), policy.hasOneJournal(), progress);
         tab = new TabPurchase(purchase, markets, folder);
         cache = BoughtAnswers.open(purchase, markets, reuse);
+        if (purchase.receipts() == FileReceipts.Mode.REQUIRED) {
+            cache.requireProofs();
+        }
         folder.excludeFalse(cache, progress);
         // A provider that this run catches may also have supplied reused answers, whose rows are then bought too.
         do {
@@ -91,6 +96,11 @@ final class BatchJob implements AutoCloseable {
                 markets.order().payer().key().identity().address().toHex(),
                 work.sold().map(sold -> sold.description().toString()).orElse("round " + work.round()),
                 rows.digest().toHex()));
+    }
+
+    /** Once {@link #run} has given a result. */
+    JobProofs proofs() {
+        return new JobProofs(Objects.requireNonNull(folder).journal(), Objects.requireNonNull(cache), plan());
     }
 
     private RowPlan plan() {

@@ -221,6 +221,15 @@ final class BatchLines {
         return line.warning().isEmpty() ? result : result.put("warning", line.warning());
     }
 
+    /** The request of an input that was read from a batch line, without its id. */
+    static Optional<ObjectNode> source(InputLines.Line line) {
+        return Optional.ofNullable(line.kept().get(TEXT))
+                .map(text -> MarketJson.object()
+                        .put(CUSTOM_ID, "")
+                        .put(URL, line.kept().get(URL))
+                        .<ObjectNode>set(BODY, json(text).get(BODY)));
+    }
+
     private static void require(boolean condition, String problem, String remedy) {
         if (!condition) {
             throw new UserError("INPUT_INVALID", problem, remedy);

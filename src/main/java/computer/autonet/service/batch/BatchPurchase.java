@@ -12,7 +12,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Buys whole jobs. */
-public record BatchPurchase(Session session, BatchOrder order, CacheSettings cache, Consumer<String> progress) {
+public record BatchPurchase(
+        Session session, BatchOrder order, CacheSettings cache, FileReceipts.Mode receipts, Consumer<String> progress) {
+    public BatchPurchase(Session session, BatchOrder order, CacheSettings cache, Consumer<String> progress) {
+        this(session, order, cache, FileReceipts.Mode.IF_POSSIBLE, progress);
+    }
+
     public BatchPurchase(Session session, BatchOrder order, Consumer<String> progress) {
         this(session, order, CacheSettings.DEFAULTS, progress);
     }

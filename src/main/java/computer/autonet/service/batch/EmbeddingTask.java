@@ -18,6 +18,7 @@ import computer.autonet.ml.model.bert.BertFamily;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.market.Pieces;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.service.output.ResultColumn;
@@ -111,6 +112,20 @@ final class EmbeddingTask implements FileTask, ResultLayout {
     public PieceFormat deviceFormat() {
         return backbone.map(known -> ModelFormats.largeEmbeddings(known.width()))
                 .orElseGet(this::format);
+    }
+
+    @Override
+    public void assume(List<Bytes> rows) {
+        List<String> texts = rows.stream().map(row -> Pieces.Row.of(row).text()).toList();
+        FileRequest.refuseIf(
+                nearest.filter(choices -> !choices.areTextsOfAnInput(texts)).isPresent(),
+                "the choices are not those that were embedded",
+                "give those");
+    }
+
+    @Override
+    public boolean writesWholeVectors() {
+        return !batchLines && nearest.isEmpty() && dimensions.orElse(width()) >= width();
     }
 
     private boolean normalizes() {

@@ -20,6 +20,7 @@ import computer.autonet.service.predict.PredictionOutput;
 import computer.autonet.service.predict.Predictor;
 import computer.autonet.service.predict.RowDetails;
 import computer.autonet.service.predict.SharedModel;
+import computer.autonet.service.predict.TrustedResults;
 import computer.autonet.support.Notice;
 import computer.autonet.support.Plural;
 import computer.autonet.support.ProgressMeter;
@@ -37,8 +38,10 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -88,12 +91,7 @@ public final class FileInference {
         PredictionOutput.Delivered delivered = stream(
                 trained.predictor(engine, model.quantization()), details, request.input(), request.output(), progress);
         return new JobResult(
-                model,
-                request.output(),
-                new JobOutput.Predictions(delivered, 0),
-                InputFindings.NONE,
-                RowReuse.NONE,
-                Optional.empty());
+                model, request.output(), new JobOutput.Predictions(delivered, 0), InputFindings.NONE, RowReuse.NONE);
     }
 
     /** Refuses what only a trained model's predictions offer. */
@@ -159,8 +157,7 @@ public final class FileInference {
                         lines,
                         "predicting",
                         () -> whileTrusted(plan.results(local.results(pieceRows, cache))));
-                return new JobResult(
-                        model, request.output(), output, findings(counts, lines), RowReuse.of(plan), Optional.empty());
+                return new JobResult(model, request.output(), output, findings(counts, lines), RowReuse.of(plan));
             }
         }
     }
@@ -187,6 +184,7 @@ public final class FileInference {
             }
             task.requireDeliverable(lines);
             JobModel answering = task.answering(model);
+            Optional<FileReceipts> receipts = FileReceipts.plan(model, request, purchase, this::note);
             try (var job = new BatchJob(purchase)) {
                 if (model.generates() && !request.prompts().choices().isEmpty()) {
                     job.expectVariedAnswers();
@@ -196,15 +194,19 @@ public final class FileInference {
                 boolean delivered = false;
                 JobResult result;
                 try {
-                    JobOutput output = write(task, rows, lines, "writing", results);
+                    Function<UnaryOperator<Iterator<RowResult>>, JobOutput> writing =
+                            recording -> write(task, rows, lines, "writing", () -> recording.apply(results.get()));
+                    FileReceipts.Saved saved = receipts.map(beside -> beside.save(task, job::proofs, writing))
+                            .orElseGet(() -> new FileReceipts.Saved(writing.apply(plain -> plain), Optional.empty()));
                     PurchaseSummary bought = job.summary(request.output().json());
                     result = new JobResult(
                             model,
                             request.output(),
-                            output,
+                            saved.output(),
                             findings(counts, lines),
                             bought.reuse(),
-                            Optional.of(bought));
+                            Optional.of(bought),
+                            saved.file());
                     delivered = delivery.test(result);
                 } finally {
                     if (!delivered) {

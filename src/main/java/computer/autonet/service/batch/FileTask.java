@@ -1,10 +1,13 @@
 package computer.autonet.service.batch;
 
+import computer.autonet.base.Bytes;
 import computer.autonet.engine.batch.PieceFormat;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -43,6 +46,17 @@ interface FileTask {
     /** What {@link #read} and {@link #write} have counted, apart from the inputs that have an error. */
     default InputCounts counts() {
         return new InputCounts();
+    }
+
+    /** Called before {@link #read}. A task whose rows are token ids passes on each input's query and text, before it adds the input. */
+    default void watchTexts(BiConsumer<Optional<String>, String> watcher) {}
+
+    /** Called instead of {@link #read}, with the rows of one input. */
+    default void assume(List<Bytes> rows) {}
+
+    /** Whether each input has one row, whose cell is the vector of its output, unchanged. */
+    default boolean writesWholeVectors() {
+        return false;
     }
 
     /** Refuses inputs whose results cannot be printed, or written in the output's format. */

@@ -165,7 +165,7 @@ public record JobModel(
     }
 
     /** {@code round} is 0 for a base. */
-    static JobModel of(LocalFunction local, boolean published, int round, ModelLoader loader) {
+    public static JobModel of(LocalFunction local, boolean published, int round, ModelLoader loader) {
         if (!(local.function() instanceof MarketFunction.Model model)) {
             throw CliException.users("MODEL_UNSUPPORTED", "the function is a program, not a model", "use program map");
         }

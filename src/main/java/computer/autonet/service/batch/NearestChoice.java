@@ -36,6 +36,18 @@ final class NearestChoice implements ResultLayout {
         return Stream.concat(Stream.of(input), further).toList();
     }
 
+    /** Whether these are an input and the choices, all after one prefix. */
+    boolean areTextsOfAnInput(List<String> texts) {
+        if (texts.size() != 1 + meanings.size() || !texts.get(1).endsWith(meanings.get(0))) {
+            return false;
+        }
+        String prefix = texts.get(1)
+                .substring(0, texts.get(1).length() - meanings.get(0).length());
+        return texts.get(0).startsWith(prefix)
+                && texts.subList(1, texts.size())
+                        .equals(meanings.stream().map(prefix::concat).toList());
+    }
+
     @Override
     public List<ResultColumn> columns() {
         return List.of(ResultColumn.text("choice"), ResultColumn.float32("similarity"), ResultColumn.float32("margin"));

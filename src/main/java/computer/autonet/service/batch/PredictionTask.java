@@ -100,6 +100,11 @@ final class PredictionTask implements FileTask {
     }
 
     @Override
+    public void assume(List<Bytes> rows) {
+        examples = PieceRows.example(rows.get(0), model.definition().schema()).orElseThrow();
+    }
+
+    @Override
     public void requireDeliverable(InputLines lines) {
         if (lines.hasWarnings()) {
             request.output().out().ifPresent(ResultFormat::requireWarnings);

@@ -22,7 +22,10 @@ final class RowIdentities {
                         : "",
                 model.function().map(local -> local.function().id().toString()).orElse("")));
         return model.generates()
-                ? new RowIdentity(function, input -> withGrammarVersion(withoutIdleSeed(input)))
+                ? new RowIdentity(
+                        function,
+                        input -> withGrammarVersion(withIdleSeed(input, 0)),
+                        Optional.of(input -> MarketJson.read(input).path("seed").asLong()))
                 : RowIdentity.of(function);
     }
 
@@ -41,12 +44,12 @@ final class RowIdentities {
     }
 
     /** Greedy decoding draws no random number, so a prompt keeps its answer when it moves to another row. */
-    private static Bytes withoutIdleSeed(Bytes input) {
+    static Bytes withIdleSeed(Bytes input, long seed) {
         return MarketJson.read(input) instanceof ObjectNode request
                         && request.path("temperature").isNumber()
                         && request.get("temperature").doubleValue() == 0
                         && request.path("seed").canConvertToLong()
-                ? MarketJson.write(request.put("seed", 0))
+                ? MarketJson.write(request.put("seed", seed))
                 : input;
     }
 }

@@ -20,6 +20,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -41,6 +42,7 @@ final class TextHeadTask implements FileTask {
     private final ResultTable table;
     private boolean batchLines;
     private boolean hasWindows;
+    private BiConsumer<Optional<String>, String> watcher = (query, text) -> {};
 
     /** Open while entities are written. */
     private @Nullable InputTokenizer splitter;
@@ -112,6 +114,11 @@ final class TextHeadTask implements FileTask {
         }
     }
 
+    @Override
+    public void watchTexts(BiConsumer<Optional<String>, String> texts) {
+        watcher = texts;
+    }
+
     private EncoderInputs.Pairs pairs() {
         if (tagsTokens || request.encoder().alone()) {
             return EncoderInputs.Pairs.NEVER;
@@ -138,6 +145,7 @@ final class TextHeadTask implements FileTask {
             Function<TokenRows.Input, List<TokenRows.Input>> parts,
             RowSpool rows,
             InputLines lines) {
+        watcher.accept(row.query(), row.text());
         String origin = Long.toString(row.line());
         EncoderReader.Tokens text;
         try {

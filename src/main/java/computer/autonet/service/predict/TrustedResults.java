@@ -1,4 +1,4 @@
-package computer.autonet.service.batch;
+package computer.autonet.service.predict;
 
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.ml.training.GuardedDevice;
@@ -6,12 +6,12 @@ import computer.autonet.port.training.TrainingException;
 import java.util.Iterator;
 
 /** A job's results, which end with an error if a device that may have computed the earlier ones gives a wrong answer (DEVICE-07). */
-final class TrustedResults implements Iterator<RowResult> {
+public final class TrustedResults implements Iterator<RowResult> {
     private final Iterator<RowResult> results;
     private final GuardedDevice device;
     private boolean usedDevice;
 
-    TrustedResults(Iterator<RowResult> results, GuardedDevice device) {
+    public TrustedResults(Iterator<RowResult> results, GuardedDevice device) {
         this.results = results;
         this.device = device;
     }

@@ -1,4 +1,4 @@
-package computer.autonet.service.batch;
+package computer.autonet.service.predict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

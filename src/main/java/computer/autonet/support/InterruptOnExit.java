@@ -1,10 +1,10 @@
-package computer.autonet.service.batch;
+package computer.autonet.support;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Turns Ctrl-C, or any other orderly end of the JVM, into an interrupt of the creating thread, and waits until this is closed. */
-final class InterruptOnExit implements AutoCloseable {
+public final class InterruptOnExit implements AutoCloseable {
     /** Enough to close a tab over a slow link, and less than the 30 s after which Kubernetes kills a pod. */
     private static final long WAIT_SECONDS = 20;
 
@@ -12,7 +12,7 @@ final class InterruptOnExit implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread hook = new Thread(this::stop, "autonet-job-stopping");
 
-    InterruptOnExit() {
+    public InterruptOnExit() {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
