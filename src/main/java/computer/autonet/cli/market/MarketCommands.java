@@ -9,6 +9,7 @@ import computer.autonet.client.Risk;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.challenge.ChallengeFiler;
+import computer.autonet.engine.market.AnswerChallenges;
 import computer.autonet.protocol.bridge.BridgeState;
 import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -33,6 +34,7 @@ import computer.autonet.terminal.output.Report;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -121,25 +123,33 @@ public final class MarketCommands implements Runnable {
             name = "challenge",
             mixinStandardHelpOptions = true,
             description = {
-                "Have jurors recompute an answer. You pay their fees.",
-                "This publishes the request's input and output."
+                "Have jurors recompute an answer, or one row of it. You pay their fees.",
+                "It waits for their draw, and shows only them that row, or else the whole request.",
+                "Before rules version 7 it publishes the request's input and output."
             },
             footer = "Example: autonet market challenge market:1234abcd 17 --as alice")
     int challenge(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
+            @Option(names = "--row", paramLabel = "N", description = "The false row of a piece, counted from 1.")
+                    @Nullable
+                    Integer row,
             @Parameters(index = "0", paramLabel = "ID", description = "The market.") String id,
             @Parameters(index = "1", paramLabel = "REQUEST", description = "The number that infer printed.")
                     long request) {
         SigningKey key = signer.key(context.keyFiles());
         try (Session session = gateway.open(context.connector())) {
             MarketClient market = find(session, id);
-            ChallengeFiler.Filed filed = new ChallengeFiler(session.client(), key)
-                    .file(
-                            market.terms().court(),
-                            market.id(),
-                            LoggedRequest.read(market, request).challenge(market, key));
+            ChallengeFiler.Filed filed;
+            try (var challenges = new AnswerChallenges(market, key, output::progress)) {
+                filed = challenges
+                        .resume(request)
+                        .map(open -> new ChallengeFiler.Filed(open, Amount.ZERO))
+                        .orElseGet(() -> challenges.file(
+                                LoggedRequest.read(market, request).challenge(market, key),
+                                row == null ? OptionalInt.empty() : OptionalInt.of(row - 1)));
+            }
             output.print(new Report()
                     .with("trial", filed.trial())
                     .with("fees", filed.fees())

@@ -29,6 +29,8 @@ public final class JuryDisclosure {
     public enum Progress {
         /** No panel is drawn yet, or too few of its jurors have an encryption key. */
         WAITING,
+        /** The court has fewer jurors than a panel has seats, and those that enlist now cannot be drawn. */
+        NO_PANEL,
         /** A majority of the jurors can read the evidence. */
         SHOWN_TO_MOST,
         SHOWN,
@@ -63,15 +65,19 @@ public final class JuryDisclosure {
     /** Discloses if the present panel has jurors that cannot read the evidence yet, and now could. */
     public Progress step() {
         Optional<TrialState.Opened> seen = market.await(certified.state(trial, TrialState.Opened.class));
-        if (seen.isPresent() && seen.get().stage() == TrialState.Stage.OVER) {
-            return Progress.OVER;
-        }
-        if (seen.isEmpty()
-                || seen.get().panels().isEmpty()
-                || seen.get().round() == seen.get().panels().size()) {
+        if (seen.isEmpty()) {
             return Progress.WAITING;
         }
         TrialState.Opened state = seen.get();
+        if (state.stage() == TrialState.Stage.OVER) {
+            return Progress.OVER;
+        }
+        if (state.panels().isEmpty() || state.round() == state.panels().size()) {
+            return court().filter(court -> court.jurors().size() < court.terms().seats())
+                            .isPresent()
+                    ? Progress.NO_PANEL
+                    : Progress.WAITING;
+        }
         if (state.round() != round) {
             round = state.round();
             readers = List.of();
@@ -111,11 +117,15 @@ public final class JuryDisclosure {
 
     /** From the market's own court, because a trial's id comes from an uncertified receipt. */
     private Optional<MarketCommand.ChallengeAnswer> challenge() {
-        return market.await(certified.state(market.terms().court(), CourtState.Founded.class)).stream()
+        return court().stream()
                 .flatMap(court -> court.trials().values().stream())
                 .filter(docket -> docket.trial().equals(trial))
                 .flatMap(docket -> challengeOf(docket, market.id()).stream())
                 .findFirst();
+    }
+
+    private Optional<CourtState.Founded> court() {
+        return market.await(certified.state(market.terms().court(), CourtState.Founded.class));
     }
 
     private Bytes evidenceFor(MarketCommand.ChallengeAnswer challenge) {

@@ -3,8 +3,8 @@ package computer.autonet.engine.market;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.RefusedException;
-import computer.autonet.client.Risk;
 import computer.autonet.client.Timer;
 import computer.autonet.client.market.JuryDisclosure;
 import computer.autonet.client.market.JuryDisclosure.Progress;
@@ -100,10 +100,7 @@ public final class AnswerChallenges implements AutoCloseable {
     /** Follows this key's private challenge of a request, if its trial is open, and returns that trial. */
     public Optional<ProcessId> resume(long request) {
         Optional<ProcessId> open = market
-                .await(market.client()
-                        .live()
-                        .accept(Risk.OMISSION)
-                        .state(market.terms().court(), CourtState.Founded.class))
+                .await(market.client().at(Freshness.NEXT).state(market.terms().court(), CourtState.Founded.class))
                 .stream()
                 .flatMap(court -> court.trials().values().stream())
                 .filter(docket -> docket.parties().indexOf(key.identity().address()) == 0
@@ -148,7 +145,9 @@ public final class AnswerChallenges implements AutoCloseable {
                 if (next != progress) {
                     sinceMillis = timer.millis();
                     progress = next;
-                    if (next == Progress.MISSED) {
+                    if (next == Progress.NO_PANEL) {
+                        log.accept("the court has too few jurors for " + trial.brief() + ", so it will have no ruling");
+                    } else if (next == Progress.MISSED) {
                         log.accept("the time to show the jurors of " + trial.brief() + " the evidence has passed"
                                 + failure + "; if it ends without a ruling, challenge the answer again");
                     }
