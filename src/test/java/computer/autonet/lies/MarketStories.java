@@ -1,5 +1,7 @@
 package computer.autonet.lies;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.base.Amount;
 import computer.autonet.cli.serve.ServeSteps;
 import computer.autonet.client.NetworkClient;
@@ -87,11 +89,13 @@ final class MarketStories {
                         served(run ->
                                 run.command("infer --market #market --request ~/request.json --budget 1 --as alice")))
                 .step(
-                        "market challenge",
-                        run -> run.command("market challenge $market "
+                        "market challenge, AnswerChallenges, JuryDisclosure",
+                        run -> run.command("market challenge $market --row 1 "
                                 + run.state("market", MarketState.class)
                                         .answered()
                                         .firstKey()))
+                .given(run -> assertThat(run.state("trial", TrialState.Opened.class).disclosures()).hasSize(1))
+                .commands("jury disclose $trial --as heidi")
                 .aside()
                 .commands("market close $market")
                 // The rules close only the signer's own tabs, all of which this command is meant to close.

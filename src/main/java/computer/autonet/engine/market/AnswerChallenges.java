@@ -1,5 +1,6 @@
 package computer.autonet.engine.market;
 
+import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
 import computer.autonet.base.ProcessId;
@@ -64,9 +65,10 @@ public final class AnswerChallenges implements AutoCloseable {
      * @throws RefusedException with the refusal of the court or the market, or INVALID_ARGUMENT if the answer has no such row
      */
     public ChallengeFiler.Filed file(ChallengeAnswer opening, OptionalInt row) {
+        // The logged request decides first, so that a gateway that shows an older law cannot have it published.
         boolean confidential = !opening.salt().isEmpty()
-                && RulesFeature.ROW_COMMITMENTS.isEnacted(
-                        market.await(market.client().law()));
+                && (LoggedRequest.read(market, opening.request()).state().commitsRows()
+                        || RulesFeature.ROW_COMMITMENTS.isEnacted(market.await(market.client().law())));
         ChallengeAnswer challenge = confidential
                 ? new ChallengeAnswer(
                         opening.request(), opening.answerSlot(), Bytes.EMPTY, provable(opening, row), Optional.empty())

@@ -363,7 +363,10 @@ class RowChallengeTest {
         PaidAnswer after = buyer.ask(new byte[10], 10);
         assertThat(after.rows().orElseThrow().tree().size()).isOne();
         try (var challenges = challenges(sim)) {
-            challenges.file(sim.challenge(before.request()), OptionalInt.of(0));
+            long slot = sim.challenge(before.request()).answerSlot();
+            sim.file(BUYER, new MarketCommand.ChallengeAnswer(before.request(), slot, Bytes.EMPTY, 0, Optional.empty()));
+            assertThat(challenges.resume(before.request())).isPresent();
+            // The simulated gateway still shows the first law, which must not make this challenge public.
             challenges.file(sim.challenge(after.request()), OptionalInt.of(0));
             sim.judge();
         }
