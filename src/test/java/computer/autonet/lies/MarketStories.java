@@ -1,7 +1,7 @@
 package computer.autonet.lies;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import computer.autonet.protocol.trial.TrialState;
+
 import computer.autonet.base.Amount;
 import computer.autonet.cli.serve.ServeSteps;
 import computer.autonet.client.NetworkClient;
@@ -14,6 +14,7 @@ import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.service.serve.ServedPredictions;
 import computer.autonet.service.work.MarketSteps;
 import computer.autonet.testkit.LocalModels;
@@ -94,7 +95,9 @@ final class MarketStories {
                                 + run.state("market", MarketState.class)
                                         .answered()
                                         .firstKey()))
-                .given(run -> assertThat(run.state("trial", TrialState.Opened.class).disclosures()).hasSize(1))
+                .given(run -> assertThat(
+                                run.state("trial", TrialState.Opened.class).disclosures())
+                        .hasSize(1))
                 .commands("jury disclose $trial --as heidi")
                 .aside()
                 .commands("market close $market")

@@ -1,6 +1,5 @@
 package computer.autonet.engine.market;
 
-import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
 import computer.autonet.base.ProcessId;
@@ -10,6 +9,7 @@ import computer.autonet.client.Timer;
 import computer.autonet.client.market.JuryDisclosure;
 import computer.autonet.client.market.JuryDisclosure.Progress;
 import computer.autonet.client.market.LoggedAnswer;
+import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.challenge.ChallengeFiler;
 import computer.autonet.protocol.court.CourtState;
@@ -68,7 +68,8 @@ public final class AnswerChallenges implements AutoCloseable {
         // The logged request decides first, so that a gateway that shows an older law cannot have it published.
         boolean confidential = !opening.salt().isEmpty()
                 && (LoggedRequest.read(market, opening.request()).state().commitsRows()
-                        || RulesFeature.ROW_COMMITMENTS.isEnacted(market.await(market.client().law())));
+                        || RulesFeature.ROW_COMMITMENTS.isEnacted(
+                                market.await(market.client().law())));
         ChallengeAnswer challenge = confidential
                 ? new ChallengeAnswer(
                         opening.request(), opening.answerSlot(), Bytes.EMPTY, provable(opening, row), Optional.empty())

@@ -24,12 +24,19 @@ final class Enactment {
                 .orElseThrow()
                 .amendments();
         guardian.act(world.constitution(), new ConstitutionCommand.GiveOpinion(amendments.lastKey(), true, ""));
-        long notice = world.genesis.law().get(Parameter.ENACTMENT_NOTICE) + 1_000;
-        long until = world.nowMillis() + notice;
-        world.after(notice, () -> {});
+        pass(world, world.genesis.law().get(Parameter.ENACTMENT_NOTICE) + 1_000);
+        if (world.laws().at(world.nowMillis()).get(parameter) != value) {
+            // The constitution's host may have a clock that is ahead.
+            pass(world, 10_000);
+        }
+        assertThat(world.laws().at(world.nowMillis()).get(parameter)).isEqualTo(value);
+    }
+
+    private static void pass(World world, long millis) {
+        long until = world.nowMillis() + millis;
+        world.after(millis, () -> {});
         while (world.step(until)) {
             // Each step checks that the money adds up.
         }
-        assertThat(world.laws().at(world.nowMillis()).get(parameter)).isEqualTo(value);
     }
 }

@@ -364,7 +364,8 @@ class RowChallengeTest {
         assertThat(after.rows().orElseThrow().tree().size()).isOne();
         try (var challenges = challenges(sim)) {
             long slot = sim.challenge(before.request()).answerSlot();
-            sim.file(BUYER, new MarketCommand.ChallengeAnswer(before.request(), slot, Bytes.EMPTY, 0, Optional.empty()));
+            sim.file(
+                    BUYER, new MarketCommand.ChallengeAnswer(before.request(), slot, Bytes.EMPTY, 0, Optional.empty()));
             assertThat(challenges.resume(before.request())).isPresent();
             // The simulated gateway still shows the first law, which must not make this challenge public.
             challenges.file(sim.challenge(after.request()), OptionalInt.of(0));
