@@ -1,7 +1,9 @@
 package computer.autonet.base;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.function.Consumer;
 
 /** An immutable run of bytes, compared as unsigned numbers from the first byte on. */
 public final class Bytes implements Comparable<Bytes> {
@@ -18,6 +20,23 @@ public final class Bytes implements Comparable<Bytes> {
         return value.length == 0 ? EMPTY : new Bytes(value.clone());
     }
 
+    /** The bytes that {@code writer} puts into a buffer of this size, without a copy. It must not keep the buffer. */
+    public static Bytes written(int size, Consumer<ByteBuffer> writer) {
+        byte[] value = new byte[size];
+        writer.accept(ByteBuffer.wrap(value));
+        return new Bytes(value);
+    }
+
+    /** Takes the next bytes of a buffer. */
+    public static Bytes read(ByteBuffer in, int size) {
+        if (size == 0) {
+            return EMPTY;
+        }
+        byte[] value = new byte[size];
+        in.get(value);
+        return new Bytes(value);
+    }
+
     /** One after the other. */
     public static Bytes join(Bytes first, Bytes second) {
         byte[] both = Arrays.copyOf(first.value, first.value.length + second.value.length);
@@ -32,6 +51,16 @@ public final class Bytes implements Comparable<Bytes> {
     /** A copy that the caller may change. */
     public byte[] toArray() {
         return value.clone();
+    }
+
+    /** A read-only buffer over these bytes. */
+    public ByteBuffer view() {
+        return ByteBuffer.wrap(value).asReadOnlyBuffer();
+    }
+
+    /** Appends these bytes to a buffer, and returns it. */
+    public ByteBuffer writeTo(ByteBuffer out) {
+        return out.put(value);
     }
 
     public int size() {

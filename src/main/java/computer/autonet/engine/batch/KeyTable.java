@@ -16,7 +16,10 @@ final class KeyTable implements Closeable {
     /** No stored value may be this. */
     static final long ABSENT = 0;
 
-    private static final int SLOT_BYTES = AnswerKey.ID_BYTES + Long.BYTES;
+    /** The two halves of a name, and its value. */
+    private static final int SLOT_LONGS = 3;
+
+    private static final int SLOT_BYTES = SLOT_LONGS * Long.BYTES;
     private static final int SLOTS_PER_READ = 16;
     private static final int MAX_FILTER_BITS = 1 << 26;
 
@@ -25,7 +28,7 @@ final class KeyTable implements Closeable {
     private final RandomAccessFile file;
 
     /** The slots, unless they are in the file. */
-    private final byte @Nullable [] memory;
+    private final long @Nullable [] memory;
 
     private final long slots;
     private final int filterBits;
@@ -33,55 +36,54 @@ final class KeyTable implements Closeable {
 
     /** It takes up to {@code capacity} names. */
     KeyTable(Path path, long capacity, int heapBytes) throws IOException {
-        slots = (2 * capacity / SLOTS_PER_READ + 1) * SLOTS_PER_READ;
+        slots = 2 * capacity + 1;
+        memory = slots * SLOT_BYTES <= heapBytes ? new long[(int) slots * SLOT_LONGS] : null;
         filterBits = (int) Math.min(MAX_FILTER_BITS, 64 * slots);
-        filter = new BitSet(filterBits);
+        filter = new BitSet(memory == null ? filterBits : 0);
         file = new RandomAccessFile(path.toFile(), "rw");
-        memory = slots * SLOT_BYTES <= heapBytes ? new byte[(int) (slots * SLOT_BYTES)] : null;
         file.setLength(memory == null ? slots * SLOT_BYTES : 0);
     }
 
     long get(AnswerKey.Name name) throws IOException {
-        return filter.get(Math.floorMod(name.low(), filterBits)) ? find(name).value : ABSENT;
+        return memory != null || filter.get(Math.floorMod(name.low(), filterBits)) ? find(name).value : ABSENT;
     }
 
     void put(AnswerKey.Name name, long value) throws IOException {
+        long index = find(name).index;
+        if (memory != null) {
+            int at = (int) index * SLOT_LONGS;
+            memory[at] = name.high();
+            memory[at + 1] = name.low();
+            memory[at + 2] = value;
+            return;
+        }
         ByteBuffer slot = ByteBuffer.allocate(SLOT_BYTES);
         name.write(slot);
-        slot.putLong(value);
-        long position = find(name).index * SLOT_BYTES;
-        if (memory == null) {
-            file.seek(position);
-            file.write(slot.array());
-        } else {
-            System.arraycopy(slot.array(), 0, memory, (int) position, SLOT_BYTES);
-        }
+        file.seek(index * SLOT_BYTES);
+        file.write(slot.putLong(value).array());
         filter.set(Math.floorMod(name.low(), filterBits));
     }
 
     /** The name's slot, or the free one that it would take. */
     private Slot find(AnswerKey.Name name) throws IOException {
-        long index = Math.floorMod(name.high(), slots / SLOTS_PER_READ) * SLOTS_PER_READ;
-        while (true) {
-            for (ByteBuffer read = slotsFrom(index); read.hasRemaining(); index++) {
-                AnswerKey.Name found = AnswerKey.Name.read(read);
-                long value = read.getLong();
-                if (value == ABSENT || found.equals(name)) {
-                    return new Slot(index, value);
+        for (long index = Math.floorMod(name.high(), slots); ; index %= slots) {
+            long[] longs = memory == null ? read(index) : memory;
+            for (int at = memory == null ? 0 : (int) index * SLOT_LONGS; at < longs.length; at += SLOT_LONGS) {
+                if (longs[at + 2] == ABSENT || (longs[at] == name.high() && longs[at + 1] == name.low())) {
+                    return new Slot(index, longs[at + 2]);
                 }
+                index++;
             }
-            index %= slots;
         }
     }
 
-    private ByteBuffer slotsFrom(long index) throws IOException {
-        if (memory != null) {
-            return ByteBuffer.wrap(memory, (int) (index * SLOT_BYTES), SLOTS_PER_READ * SLOT_BYTES);
-        }
-        byte[] bytes = new byte[SLOTS_PER_READ * SLOT_BYTES];
+    private long[] read(long index) throws IOException {
+        byte[] bytes = new byte[(int) Math.min(SLOTS_PER_READ, slots - index) * SLOT_BYTES];
         file.seek(index * SLOT_BYTES);
         file.readFully(bytes);
-        return ByteBuffer.wrap(bytes);
+        long[] longs = new long[bytes.length / Long.BYTES];
+        ByteBuffer.wrap(bytes).asLongBuffer().get(longs);
+        return longs;
     }
 
     @Override

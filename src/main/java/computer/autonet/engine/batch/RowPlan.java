@@ -90,10 +90,11 @@ public final class RowPlan implements AutoCloseable {
         } catch (IOException e) {
             throw RecordBytes.failure(Path.of(System.getProperty("java.io.tmpdir")), e);
         }
-        try (var table = new KeyTable(folder.path().resolve("keys"), all.count(), TABLE_HEAP_BYTES)) {
-            list(table, fixed);
+        try (var table = new KeyTable(folder.path().resolve("keys"), all.count(), TABLE_HEAP_BYTES);
+                var names = new NumberFile(folder.path().resolve("names"))) {
+            list(table, fixed, names);
             search(table);
-            assign(table);
+            assign(table, names);
         } catch (IOException e) {
             close();
             throw RecordBytes.failure(folder.path(), e);
@@ -104,13 +105,18 @@ public final class RowPlan implements AutoCloseable {
     }
 
     private AnswerKey.Name name(BatchRow row) {
-        if (Thread.currentThread().isInterrupted()) {
-            throw new CancellationException("interrupted");
-        }
+        requireRunning();
         return cache.identity().key(row).name();
     }
 
-    private void list(KeyTable table, Fixed fixed) throws IOException {
+    private static void requireRunning() {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new CancellationException("interrupted");
+        }
+    }
+
+    /** Gives {@code names} both halves of each row's name, so that no row is read and hashed again. */
+    private void list(KeyTable table, Fixed fixed, NumberFile names) throws IOException {
         for (long position = 0; position < fixed.count; position++) {
             long row = fixed.rowAt.applyAsLong(position);
             AnswerKey.Name name = name(all.get(row));
@@ -125,6 +131,8 @@ public final class RowPlan implements AutoCloseable {
             if (table.get(name) == KeyTable.ABSENT) {
                 table.put(name, State.OPEN.at(index));
             }
+            names.add(name.high());
+            names.add(name.low());
             index++;
         }
     }
@@ -152,13 +160,14 @@ public final class RowPlan implements AutoCloseable {
         });
     }
 
-    private void assign(KeyTable table) throws IOException {
+    private void assign(KeyTable table, NumberFile names) throws IOException {
         for (long row : sampledRows) {
-            decide(table, all.get(row));
+            decide(table, name(all.get(row)));
         }
         long next = 0;
-        for (BatchRow row : all) {
-            long state = decide(table, row);
+        for (long at = 0; at < names.size(); at += 2) {
+            requireRunning();
+            long state = decide(table, new AnswerKey.Name(names.get(at), names.get(at + 1)));
             if (State.KEPT.is(state)) {
                 reused++;
             } else {
@@ -193,8 +202,7 @@ public final class RowPlan implements AutoCloseable {
     }
 
     /** Wants the row if it is still open, and returns its state. */
-    private long decide(KeyTable table, BatchRow row) throws IOException {
-        AnswerKey.Name name = name(row);
+    private long decide(KeyTable table, AnswerKey.Name name) throws IOException {
         long state = table.get(name);
         if (!State.OPEN.is(state)) {
             return state;

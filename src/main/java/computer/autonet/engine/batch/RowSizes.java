@@ -18,8 +18,9 @@ public interface RowSizes {
     default RowRange fit(RowRange range, long units, PieceFormat.Sizes limits) {
         long low = 1;
         long high = Math.min(range.size(), limits.maxRows());
-        while (low < high) {
-            RowRange tried = range.first((low + high + 1) / 2);
+        // The longest is tried first, since it usually fits.
+        for (long size = high; low < high; size = (low + high + 1) / 2) {
+            RowRange tried = range.first(size);
             if (units(tried) <= Math.min(units, limits.maxUnits()) && bytes(tried) <= limits.maxBytes()) {
                 low = tried.size();
             } else {

@@ -68,12 +68,15 @@ public final class RowSpool implements RowSizes, Iterable<BatchRow>, AutoCloseab
     }
 
     public synchronized void add(BatchRow row) {
-        var fields = new RecordBytes().put(row.input());
-        inputs.update(fields.toArray());
-        byte[] stored = fields.put(row.maxUnits())
-                .put(row.answerBytes())
-                .put(row.context())
-                .toArray();
+        int inputBytes = Integer.BYTES + row.input().size();
+        ByteBuffer fields = ByteBuffer.allocate(
+                inputBytes + 3 * Integer.BYTES + row.context().size());
+        row.input().writeTo(fields.putInt(row.input().size()));
+        fields.putInt(row.maxUnits())
+                .putInt(row.answerBytes())
+                .putInt(row.context().size());
+        byte[] stored = row.context().writeTo(fields).array();
+        inputs.update(stored, 0, inputBytes);
         totals = new Totals(
                 totals.stored + stored.length,
                 totals.units + row.maxUnits(),
@@ -81,12 +84,12 @@ public final class RowSpool implements RowSizes, Iterable<BatchRow>, AutoCloseab
                 totals.answerBytes + row.answerBytes() + FRAME_BYTES);
         try {
             data.out.write(stored);
-            index.out.write(new RecordBytes()
-                    .put(totals.stored)
-                    .put(totals.units)
-                    .put(totals.inputBytes)
-                    .put(totals.answerBytes)
-                    .toArray());
+            index.out.write(ByteBuffer.allocate(TOTALS_BYTES)
+                    .putLong(totals.stored)
+                    .putLong(totals.units)
+                    .putLong(totals.inputBytes)
+                    .putLong(totals.answerBytes)
+                    .array());
         } catch (IOException e) {
             throw RecordBytes.failure(folder.path(), e);
         }
@@ -128,10 +131,10 @@ public final class RowSpool implements RowSizes, Iterable<BatchRow>, AutoCloseab
         List<BatchRow> rows = new ArrayList<>();
         while (stored.hasRemaining()) {
             rows.add(new BatchRow(
-                    Bytes.of(RecordBytes.bytes(stored)),
-                    (int) stored.getLong(),
-                    (int) stored.getLong(),
-                    Bytes.of(RecordBytes.bytes(stored))));
+                    Bytes.read(stored, stored.getInt()),
+                    stored.getInt(),
+                    stored.getInt(),
+                    Bytes.read(stored, stored.getInt())));
         }
         return rows;
     }

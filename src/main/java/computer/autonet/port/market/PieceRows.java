@@ -24,8 +24,9 @@ public final class PieceRows {
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     public record Embedding(int tokens, float[] vector) {
         public Bytes toBytes() {
-            return Bytes.join(
-                    Bytes.of(ByteBuffer.allocate(Integer.BYTES).putInt(tokens).array()), ofFloats(vector));
+            return Bytes.written(
+                    Integer.BYTES + Float.BYTES * vector.length,
+                    out -> out.putInt(tokens).asFloatBuffer().put(vector));
         }
     }
 
@@ -110,9 +111,8 @@ public final class PieceRows {
     }
 
     public static Bytes ofFloats(float[] values) {
-        ByteBuffer out = ByteBuffer.allocate(Float.BYTES * values.length);
-        out.asFloatBuffer().put(values);
-        return Bytes.of(out.array());
+        return Bytes.written(
+                Float.BYTES * values.length, out -> out.asFloatBuffer().put(values));
     }
 
     /** Reads an untrusted output; empty unless it is one or more finite numbers. */
@@ -123,7 +123,7 @@ public final class PieceRows {
     /** Reads an untrusted output for a {@link #text}; empty if it is malformed. */
     public static Optional<Embedding> embedding(Bytes output) {
         return floatsFrom(output, Integer.BYTES)
-                .map(vector -> new Embedding(ByteBuffer.wrap(output.toArray()).getInt(), vector));
+                .map(vector -> new Embedding(output.view().getInt(), vector));
     }
 
     private static Optional<float[]> floatsFrom(Bytes output, int offset) {
@@ -131,7 +131,7 @@ public final class PieceRows {
             return Optional.empty();
         }
         float[] values = new float[(output.size() - offset) / Float.BYTES];
-        ByteBuffer.wrap(output.toArray()).position(offset).asFloatBuffer().get(values);
+        output.view().position(offset).asFloatBuffer().get(values);
         return Optional.of(values).filter(PieceRows::isFinite);
     }
 

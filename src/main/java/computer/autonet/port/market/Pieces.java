@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Encodes a request with many independent rows, and its answer (FUNC-02). */
 public final class Pieces {
@@ -93,9 +92,12 @@ public final class Pieces {
 
     /** Throws TOO_LARGE beyond {@link #MAX_BYTES}. */
     public static Bytes answer(List<Row> results) {
-        return join(results.stream()
-                .flatMap(row -> Stream.of(Bytes.of(row.code().getBytes(UTF_8)), row.bytes()))
-                .toList());
+        List<Bytes> fields = new ArrayList<>(2 * results.size());
+        for (Row row : results) {
+            fields.add(row.failed() ? Bytes.of(row.code().getBytes(UTF_8)) : Bytes.EMPTY);
+            fields.add(row.bytes());
+        }
+        return join(fields);
     }
 
     /** The results in an untrusted answer; empty unless it is well formed and has {@code count} of them. */
@@ -103,10 +105,15 @@ public final class Pieces {
         return split(answer, 2 * count)
                 .filter(fields -> fields.size() == 2 * count)
                 .map(fields -> IntStream.range(0, count)
-                        .mapToObj(i -> new Row(new String(fields.get(2 * i).toArray(), UTF_8), fields.get(2 * i + 1)))
+                        .mapToObj(i -> new Row(code(fields.get(2 * i)), fields.get(2 * i + 1)))
                         .toList())
-                .filter(rows ->
-                        rows.stream().allMatch(row -> CODE.matcher(row.code()).matches()));
+                .filter(rows -> rows.stream()
+                        .allMatch(
+                                row -> !row.failed() || CODE.matcher(row.code()).matches()));
+    }
+
+    private static String code(Bytes field) {
+        return field.isEmpty() ? "" : new String(field.toArray(), UTF_8);
     }
 
     /** Throws TOO_LARGE beyond {@link #MAX_BYTES}, so that a growing answer can be given up early. */
@@ -135,25 +142,24 @@ public final class Pieces {
                         .mapToLong(field -> (long) Integer.BYTES + field.size())
                         .sum();
         requireFits(size);
-        ByteBuffer out = ByteBuffer.allocate((int) size).putInt(MAGIC);
-        fields.forEach(field -> out.putInt(field.size()).put(field.toArray()));
-        return Bytes.of(out.array());
+        return Bytes.written((int) size, out -> {
+            out.putInt(MAGIC);
+            fields.forEach(field -> field.writeTo(out.putInt(field.size())));
+        });
     }
 
     static Optional<List<Bytes>> split(Bytes joined, int maxFields) {
         if (!isPiece(joined) || joined.size() > MAX_BYTES) {
             return Optional.empty();
         }
-        ByteBuffer in = ByteBuffer.wrap(joined.toArray()).position(Integer.BYTES);
+        ByteBuffer in = joined.view().position(Integer.BYTES);
         List<Bytes> fields = new ArrayList<>();
         do {
             int length = in.remaining() < Integer.BYTES ? -1 : in.getInt();
             if (length < 0 || length > in.remaining() || fields.size() == maxFields) {
                 return Optional.empty();
             }
-            byte[] field = new byte[length];
-            in.get(field);
-            fields.add(Bytes.of(field));
+            fields.add(Bytes.read(in, length));
         } while (in.hasRemaining());
         return Optional.of(fields);
     }

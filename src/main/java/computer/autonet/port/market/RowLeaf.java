@@ -21,7 +21,7 @@ public record RowLeaf(Hash subject, Hash salt, boolean inPiece, Bytes input, Pie
     /** The salt, the subject, 1 for a row of a piece or else 0, the input and the error code each after its length, and the output. */
     public byte[] toBytes() {
         byte[] code = result.code().getBytes(UTF_8);
-        return ByteBuffer.allocate(2 * Hash.SIZE
+        ByteBuffer out = ByteBuffer.allocate(2 * Hash.SIZE
                         + 1
                         + 2 * Integer.BYTES
                         + input.size()
@@ -30,12 +30,9 @@ public record RowLeaf(Hash subject, Hash salt, boolean inPiece, Bytes input, Pie
                 .put(salt.toArray())
                 .put(subject.toArray())
                 .put((byte) (inPiece ? 1 : 0))
-                .putInt(input.size())
-                .put(input.toArray())
-                .putInt(code.length)
-                .put(code)
-                .put(result.bytes().toArray())
-                .array();
+                .putInt(input.size());
+        input.writeTo(out).putInt(code.length).put(code);
+        return result.bytes().writeTo(out).array();
     }
 
     public Hash hash() {

@@ -8,11 +8,11 @@ import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.service.predict.Predictor;
-import computer.autonet.support.JsonMappers;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -43,11 +43,7 @@ final class InputLines implements AutoCloseable {
 
     void add(Line line) {
         warnings |= !line.warning.isEmpty();
-        try {
-            spool.add(new BatchRow(Bytes.EMPTY, 1, 0, Bytes.of(JsonMappers.JSON.writeValueAsBytes(line))));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        spool.add(new BatchRow(Bytes.EMPTY, 1, 0, encode(line)));
     }
 
     /** The sink for a reader's notes. With {@code keepGoing} it passes bad rows to {@code lines}. */
@@ -114,12 +110,50 @@ final class InputLines implements AutoCloseable {
         return "input " + row;
     }
 
-    private static Line parse(BatchRow stored) {
-        try {
-            return JsonMappers.JSON.readValue(stored.context().toArray(), Line.class);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** Texts are stored as UTF-16, which also keeps an unpaired surrogate. */
+    private static Bytes encode(Line line) {
+        List<String> texts = new ArrayList<>(List.of(line.origin, line.truth, line.error, line.warning));
+        line.kept.forEach((name, value) -> Collections.addAll(texts, name, value));
+        int size = Integer.BYTES;
+        for (String text : texts) {
+            size += Integer.BYTES + Character.BYTES * text.length();
         }
+        return Bytes.written(size, out -> {
+            out.putInt(line.rows);
+            texts.forEach(text -> put(out, text));
+        });
+    }
+
+    private static void put(ByteBuffer out, String text) {
+        out.putInt(text.length());
+        if (!text.isEmpty()) {
+            out.asCharBuffer().put(text.toCharArray());
+            out.position(out.position() + Character.BYTES * text.length());
+        }
+    }
+
+    private static Line parse(BatchRow stored) {
+        ByteBuffer in = stored.context().view();
+        int rows = in.getInt();
+        String origin = text(in);
+        String truth = text(in);
+        String error = text(in);
+        String warning = text(in);
+        Map<String, String> kept = new LinkedHashMap<>();
+        while (in.hasRemaining()) {
+            kept.put(text(in), text(in));
+        }
+        return new Line(origin, truth, kept, rows, error, warning);
+    }
+
+    private static String text(ByteBuffer in) {
+        char[] chars = new char[in.getInt()];
+        if (chars.length == 0) {
+            return "";
+        }
+        in.asCharBuffer().get(chars);
+        in.position(in.position() + Character.BYTES * chars.length);
+        return new String(chars);
     }
 
     @Override

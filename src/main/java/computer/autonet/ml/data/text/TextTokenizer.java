@@ -87,7 +87,10 @@ public final class TextTokenizer implements AutoCloseable {
     }
 
     public int[] encode(String text) {
-        return tokens(Optional.empty(), text).ids;
+        long[] wide = ids(tokenizer, text, true);
+        int[] ids = new int[wide.length];
+        Arrays.setAll(ids, i -> Math.toIntExact(wide[i]));
+        return ids;
     }
 
     /** As {@link #encode(String)}, and runs {@code onTruncation} if the text is too long. */
@@ -121,17 +124,18 @@ public final class TextTokenizer implements AutoCloseable {
             throw unusable(e);
         }
         try {
-            return new Tokens(
-                    Arrays.stream(library.getTokenIds(encoding))
-                            .mapToInt(Math::toIntExact)
-                            .toArray(),
-                    (int) Arrays.stream(library.getTypeIds(encoding))
-                            .takeWhile(type -> type == 0)
-                            .count(),
-                    (int) Arrays.stream(library.getSpecialTokenMask(encoding))
-                            .filter(special -> special == 0)
-                            .count(),
-                    library.getOverflowCount(encoding) > 0);
+            long[] wide = library.getTokenIds(encoding);
+            long[] types = library.getTypeIds(encoding);
+            long[] special = library.getSpecialTokenMask(encoding);
+            int[] ids = new int[wide.length];
+            int firstSegment = 0;
+            int ordinary = 0;
+            for (int i = 0; i < ids.length; i++) {
+                ids[i] = Math.toIntExact(wide[i]);
+                firstSegment += firstSegment == i && types[i] == 0 ? 1 : 0;
+                ordinary += special[i] == 0 ? 1 : 0;
+            }
+            return new Tokens(ids, firstSegment, ordinary, library.getOverflowCount(encoding) > 0);
         } finally {
             library.deleteEncoding(encoding);
             // The tokenizer's finalizer frees its handle.

@@ -104,14 +104,29 @@ public final class TokenCoverage {
 
     /** Counts a text. Returns whether most of its tokens are unknown, or it is read letter by letter. */
     boolean add(String text, TextTokenizer.Tokens read) {
-        long unknownHere =
-                Arrays.stream(read.ids()).filter(id -> id == unknownId).count();
-        boolean byLetter = isSpelledOut(text);
+        long unknownHere = 0;
+        for (int id : read.ids()) {
+            unknownHere += id == unknownId ? 1 : 0;
+        }
+        boolean byLetter = !startsWithAscii(text) && isSpelledOut(text);
         unknown += unknownHere;
         tokens += read.ordinary();
         texts++;
         spelledOut += byLetter ? 1 : 0;
         return byLetter || 2 * unknownHere > read.ordinary();
+    }
+
+    /** Whether the characters that {@link #isSpelledOut} would probe are all Latin. It is far cheaper. */
+    private static boolean startsWithAscii(String text) {
+        int probed = 0;
+        for (int i = 0; i < text.length() && probed < PROBED_CHARS; i++) {
+            char c = text.charAt(i);
+            if (c > '~') {
+                return false;
+            }
+            probed += c >= 'a' && c <= 'z' ? 1 : 0;
+        }
+        return true;
     }
 
     private boolean isSpelledOut(String text) {
