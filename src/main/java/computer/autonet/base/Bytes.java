@@ -17,7 +17,7 @@ public final class Bytes implements Comparable<Bytes> {
 
     /** Copies {@code value}. */
     public static Bytes of(byte[] value) {
-        return value.length == 0 ? EMPTY : new Bytes(value.clone());
+        return value.length == 0 ? EMPTY : new Bytes(Arrays.copyOf(value, value.length));
     }
 
     /** The bytes that {@code writer} puts into a buffer of this size, without a copy. It must not keep the buffer. */
@@ -50,7 +50,7 @@ public final class Bytes implements Comparable<Bytes> {
 
     /** A copy that the caller may change. */
     public byte[] toArray() {
-        return value.clone();
+        return Arrays.copyOf(value, value.length);
     }
 
     /** A read-only buffer over these bytes. */

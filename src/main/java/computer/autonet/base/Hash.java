@@ -36,7 +36,7 @@ public final class Hash implements Comparable<Hash>, Key {
         if (value.length != SIZE) {
             throw new IllegalArgumentException("a hash has 32 bytes, not " + value.length);
         }
-        return new Hash(value.clone());
+        return new Hash(Arrays.copyOf(value, SIZE));
     }
 
     /** Around bytes that nobody changes. */
@@ -116,7 +116,7 @@ public final class Hash implements Comparable<Hash>, Key {
     }
 
     public byte[] toArray() {
-        return value.clone();
+        return Arrays.copyOf(value, SIZE);
     }
 
     public Bytes bytes() {

@@ -6,24 +6,31 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.support.UserError;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /** Writes and reads the fields of the records in a job's own files. */
 final class RecordBytes {
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private ByteBuffer out = ByteBuffer.allocate(128);
 
     RecordBytes put(long number) {
-        out.writeBytes(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+        room(Long.BYTES).putLong(number);
         return this;
     }
 
     RecordBytes put(Bytes bytes) {
-        out.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.size()).array());
-        out.writeBytes(bytes.toArray());
+        bytes.writeTo(room(Integer.BYTES + bytes.size()).putInt(bytes.size()));
         return this;
+    }
+
+    private ByteBuffer room(int bytes) {
+        if (out.remaining() < bytes) {
+            out = ByteBuffer.allocate(Math.max(2 * out.capacity(), out.position() + bytes))
+                    .put(out.flip());
+        }
+        return out;
     }
 
     RecordBytes put(String text) {
@@ -31,7 +38,7 @@ final class RecordBytes {
     }
 
     byte[] toArray() {
-        return out.toByteArray();
+        return Arrays.copyOf(out.array(), out.position());
     }
 
     static byte[] bytes(ByteBuffer in) {

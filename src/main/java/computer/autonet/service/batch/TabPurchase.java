@@ -22,7 +22,9 @@ import computer.autonet.engine.batch.TabMarket;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.support.Plural;
 import computer.autonet.terminal.CliException;
@@ -35,6 +37,9 @@ import java.util.function.Consumer;
 
 /** The part of a run that handles money: it finds the market, locks the budget, buys rows into the journal, and returns the rest. */
 final class TabPurchase {
+    /** Java decrypts a large answer without its optimising compiler. From about this size on, loading the native cipher pays. */
+    private static final long NATIVE_CIPHER_BYTES = 16 << 20;
+
     private final Session session;
     private final Consumer<String> progress;
     private final SoldWork work;
@@ -83,6 +88,9 @@ final class TabPurchase {
                 closeQuietly(() -> tabs.closeAll(journal));
             }
             return;
+        }
+        if (rows.bytes(rows.all()) > NATIVE_CIPHER_BYTES) {
+            DaemonThreads.start("autonet-cipher", NativeBulk::useForSealing);
         }
         markets = markets.forUnits(rows.units(rows.all()));
         BuyerTabs tabs = tabs(findOrCreateMarket());
