@@ -98,7 +98,7 @@ class Launchers(unittest.TestCase):
     def test_each_kind_of_command_gets_its_files(self):
         for line, files in [
             ("status", "short heap-large"),
-            ("node", "long heap-large"),
+            ("node", "node heap-large"),
             ("serve model", "serve heap-large heap-serve"),
             ("train a.csv --label y", "compute heap-large heap-table"),
             ("train a.csv --label y --text=x", "compute heap-large heap-training"),
