@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Tells a market which answers a job's journal has on disk, so that nodes can delete their payloads (MARKET-40). A failure only makes
+ * Tells a market which answers a job's journal has on disk, so that nodes can delete their payloads (MARKET-41). A failure only makes
  * nodes keep them longer. A resumed job begins again with its first answer. For one thread.
  */
 public final class AnswerAcknowledger {

@@ -192,7 +192,7 @@ public sealed interface MarketCommand extends Command {
             implements MarketCommand, Act {}
 
     /**
-     * MARKET-40: the signer has stored the answers to these requests. It changes no state; nodes read it from the log (RETAIN-14).
+     * MARKET-41: the signer has stored the answers to these requests. It changes no state; nodes read it from the log (RETAIN-14).
      *
      * @param tab any tab of the signer, so that strangers cannot fill the log
      */

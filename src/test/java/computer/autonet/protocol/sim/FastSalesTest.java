@@ -40,7 +40,7 @@ class FastSalesTest {
     }
 
     @Test
-    void market40Retain14ByDefaultAPayloadGoesOnceItIsSettledAndItsBuyerHasStoredItOrAfter30Days() {
+    void market41Retain14ByDefaultAPayloadGoesOnceItIsSettledAndItsBuyerHasStoredItOrAfter30Days() {
         var sim = SimulatedMarket.ofFunction(1);
         Set<BlobId> pruned = new HashSet<>();
         var rows = new MemoryIndex();
