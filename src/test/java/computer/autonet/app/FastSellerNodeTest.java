@@ -210,7 +210,8 @@ class FastSellerNodeTest {
 
     /** The tiny encoder's tokenizer, with vectors of 384 numbers. */
     private static void writeModel(Path folder) throws IOException {
-        RandomWeights.write(LocalModels.tinyEncoder(folder), """
+        Files.delete(LocalModels.tinyEncoder(folder).resolve("model.safetensors"));
+        RandomWeights.write(folder, """
                 {"model_type": "bert", "num_hidden_layers": 1, "hidden_size": 384, "num_attention_heads": 12,
                  "intermediate_size": 16, "vocab_size": 5, "max_position_embeddings": 8, "type_vocab_size": 2}
                 """, 1, 1);
