@@ -118,7 +118,7 @@ class FastSellerNodeTest {
                             "the conviction",
                             600,
                             () -> Tables.at(
-                                                    market.observe(1).state().providers(),
+                                                    market.observe(MarketRules.MAX_PROVIDERS).state().providers(),
                                                     SELLER.identity().address())
                                             .history()
                                             .convicted()
