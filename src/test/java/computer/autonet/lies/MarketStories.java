@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 
 /** Programs, and the buyers and sellers of computation. */
 final class MarketStories {
+    /** A job repeats one that seems to have failed, and a request that it sent again has another number. Neither moves money. */
+    private static final String ACKNOWLEDGEMENT = "market Acknowledge";
+
     private MarketStories() {}
 
     static Story programs() {
@@ -82,6 +85,7 @@ final class MarketStories {
                         "infer --input",
                         served(run -> buyFile(run, "infer --market $market --input ~/few.csv --budget 1 --as alice")))
                 .threaded()
+                .risking(Risk.RECEIPT, "", ACKNOWLEDGEMENT)
                 .aside()
                 .step("serve --market", served(MarketStories::serve))
                 .aside()
@@ -180,6 +184,7 @@ final class MarketStories {
                         servedOnDemand(run -> run.command(
                                 "program resolve $program 0 --court $court --budget 1 --journal ~/journal --as alice")))
                 .threaded()
+                .risking(Risk.RECEIPT, "", ACKNOWLEDGEMENT)
                 .aside()
                 .step(
                         "program map",
@@ -188,6 +193,7 @@ final class MarketStories {
                                         run,
                                         "program map ~/f.lua --input ~/few.csv --publish-program --court $court --budget 1 --as alice")))
                 .threaded()
+                .risking(Risk.RECEIPT, "", ACKNOWLEDGEMENT)
                 .given(run -> MarketBuyer.open(
                         new MarketClient(run.othersClient(), run.newest("market")),
                         Cast.key("grace"),
