@@ -118,7 +118,9 @@ class FastSellerNodeTest {
                             "the conviction",
                             600,
                             () -> Tables.at(
-                                                    market.observe(MarketRules.MAX_PROVIDERS).state().providers(),
+                                                    market.observe(MarketRules.MAX_PROVIDERS)
+                                                            .state()
+                                                            .providers(),
                                                     SELLER.identity().address())
                                             .history()
                                             .convicted()
