@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Check a model folder, a receipt, a bought file or an export, without a node.",
             "A model's files are compared with its record. With --data it is also trained again.",
-            "A receipt's signature is checked, and with --data that of every row of a bought file. --recompute also runs the model.",
+            "A receipt's signature is checked; with --data, that of every row of a bought file.",
             "An export's signatures, hashes, decisions, state roots, blobs and sums of money are checked.",
             "The export of train has only its project; the line 'not covered' says what that leaves unchecked."
         },

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * gives an {@link IOException}.
  */
 public final class ProofFile implements Closeable {
-    /** The byte FE, and "ARCPTS" with a line feed. */
+    /** No text starts with its first byte. */
     static final long MAGIC = 0xfe4152435054530aL;
 
     static final int VERSION = 1;
