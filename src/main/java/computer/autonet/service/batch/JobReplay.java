@@ -27,7 +27,13 @@ public final class JobReplay implements AutoCloseable {
      * @param error why it has none
      * @param source the texts or the batch line that were turned into token ids
      */
-    public record Input(long firstRow, int rows, String error, boolean batchLine, Optional<ObjectNode> source) {}
+    public record Input(
+            long firstRow,
+            int rows,
+            String error,
+            boolean batchLine,
+            Optional<ObjectNode> source,
+            Map<String, String> kept) {}
 
     private final FileTask task;
     private final boolean keepsColumns;
@@ -95,7 +101,8 @@ public final class JobReplay implements AutoCloseable {
                 line.rows(),
                 line.error(),
                 batchLine.isPresent(),
-                batchLine.or(() -> Optional.ofNullable(sources.get(index))));
+                batchLine.or(() -> Optional.ofNullable(sources.get(index))),
+                line.kept());
     }
 
     /** Instead of {@link #read}: the job has one input, with these rows. */

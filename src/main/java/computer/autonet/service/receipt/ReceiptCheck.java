@@ -109,10 +109,10 @@ public final class ReceiptCheck {
 
     private void note(boolean checked, boolean hasSource, boolean hasResult) {
         if (hasSource && checked) {
-            findings.shown.add("the source gives the signed token ids");
-            findings.notShown.add("what the tokenizer drops from the source, such as case or the end of a long text");
+            findings.shown.add("the source gives the signed input");
+            findings.notShown.add("what encoding drops from the source, such as case or the end of a long text");
         } else if (hasSource) {
-            findings.unchecked.add("that the source is the text behind the signed token ids");
+            findings.unchecked.add("that the source is what the signed token ids or numbers encode");
         }
         if (hasResult && checked) {
             findings.shown.add("the result follows from the signed output, with the receipt's options");

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.engine.batch.PieceProof;
 import computer.autonet.ml.inference.EmbeddingDefaults;
 import computer.autonet.ml.inference.MarketJson;
+import computer.autonet.port.market.MarketFunction;
+import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.service.batch.FileReceipts;
 import computer.autonet.service.batch.JobReplay;
 import computer.autonet.service.proof.RowReceipt;
@@ -40,7 +42,7 @@ public final class ReceiptCutter {
                 throw noReceipt(row, "was not sent to a provider (" + input.error() + ")", "choose another row");
             }
             var receipt = new RowReceipt(file.model(), signedRows(file, input, row), MarketJson.object());
-            addClaims(receipt, file, input, row);
+            addClaims(receipt, file, data, input, row);
             return JsonMappers.pretty(receipt.toJson()) + "\n";
         } catch (BoughtFile.Mismatch e) {
             throw e.asError();
@@ -98,13 +100,20 @@ public final class ReceiptCutter {
         return signed;
     }
 
-    private static void addClaims(RowReceipt receipt, BoughtFile file, JobReplay.Input input, long row) {
+    private static void addClaims(RowReceipt receipt, BoughtFile file, Path data, JobReplay.Input input, long row) {
         ObjectNode claims = receipt.claims().put(RowReceipt.ROW, row);
-        if (!RowDerivation.needsNoFiles(receipt)) {
-            input.source().ifPresent(source -> claims.set(RowReceipt.SOURCE, source));
-        }
+        ObjectNode options = resultOptions(file);
         if (!input.batchLine()) {
-            claims.set(RowReceipt.OPTIONS, resultOptions(file));
+            claims.set(RowReceipt.OPTIONS, options);
+        }
+        MarketFunction.Model function = file.model().function();
+        if (!RowDerivation.needsNoFiles(function, options)) {
+            input.source().ifPresent(source -> claims.set(RowReceipt.SOURCE, source));
+            if (function.trained().isPresent()
+                    && !(function.manifest().schema().input() instanceof ExampleSchema.Pixels)) {
+                ModelCells.find(file, data, row, receipt.answers().get(0).leaf().input())
+                        .ifPresent(cells -> claims.putObject(RowReceipt.SOURCE).set(ModelCells.KEY, cells));
+            }
         }
         if (input.batchLine() && !claims.has(RowReceipt.SOURCE)) {
             return;

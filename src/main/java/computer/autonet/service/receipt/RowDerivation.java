@@ -6,6 +6,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.file.PrivateFolder;
+import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.market.RowLeaf;
 import computer.autonet.service.batch.JobRecord;
@@ -35,21 +36,26 @@ record RowDerivation(boolean sourceFits, Optional<JsonNode> result) {
     static final List<String> OPTIONS =
             List.of("embed", "probabilities", "truncate", "dimensions", "choices", "describe", "schema");
 
-    private static final List<Set<String>> SOURCE_KEYS =
-            List.of(Set.of(), Set.of("text"), Set.of("query", "text"), Set.of("custom_id", "url", "body"));
+    private static final List<Set<String>> SOURCE_KEYS = List.of(
+            Set.of(),
+            Set.of(ModelCells.KEY),
+            Set.of("text"),
+            Set.of("query", "text"),
+            Set.of("custom_id", "url", "body"));
 
     /** Whether the cells follow from the signed bytes without the model's files. Class names and token ids do not. */
     static boolean needsNoFiles(RowReceipt receipt) {
-        var function = receipt.model().function();
+        return needsNoFiles(receipt.model().function(), receipt.claims().path(RowReceipt.OPTIONS));
+    }
+
+    static boolean needsNoFiles(MarketFunction.Model function, JsonNode options) {
+        boolean hasHead = PretrainedHead.of(function.manifest())
+                .filter(head -> head != PretrainedHead.POOLING)
+                .isPresent();
         return function.generates()
-                || (PretrainedHead.of(function.manifest())
-                                .filter(head -> head != PretrainedHead.POOLING)
-                                .isEmpty()
+                || (!hasHead
                         && (function.trained().isEmpty()
-                                || receipt.claims()
-                                        .path(RowReceipt.OPTIONS)
-                                        .path("embed")
-                                        .asBoolean()));
+                                || options.path("embed").asBoolean()));
     }
 
     /** Claims that do not suit the model give a {@link computer.autonet.base.CodedException}. */
@@ -74,7 +80,11 @@ record RowDerivation(boolean sourceFits, Optional<JsonNode> result) {
             Path out = folder.path().resolve("result.jsonl");
             try (var replay = new JobReplay(
                     receipt.model(), needsNoFiles(receipt) ? Map.of() : files, JobRecord.read(options, in, out))) {
-                if (source.isMissingNode()) {
+                if (source.has(ModelCells.KEY)
+                        && !(inputs.size() == 1 && ModelCells.give(source.get(ModelCells.KEY), inputs.get(0), files))) {
+                    return new RowDerivation(false, Optional.empty());
+                }
+                if (source.isMissingNode() || source.has(ModelCells.KEY)) {
                     replay.assume(inputs);
                 } else {
                     Files.write(in, MarketJson.write(source).toArray());

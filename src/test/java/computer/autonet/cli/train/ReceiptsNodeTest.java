@@ -367,6 +367,8 @@ class ReceiptsNodeTest {
                 });
                 JsonNode receipt = requireProved(job, 1);
                 assertThat(receipt.at("/result/class").asText()).isIn("Adelie", "Gentoo", "Chinstrap");
+                assertThat(receipt.at("/source/cells").has("island")).isTrue();
+                assertThat(receipt.at("/source/cells").has("species")).isFalse();
                 assertThat(receipt.get("model").has("project")).isEqualTo(atProject);
             }
 
