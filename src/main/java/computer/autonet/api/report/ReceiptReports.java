@@ -22,7 +22,7 @@ public final class ReceiptReports {
         return report.with("model", model.function().id().hash().toHex())
                 .with("model name", model.name().map(ModelName::name))
                 .with("revision", model.name().map(ModelName::revision).filter(known -> !known.isEmpty()))
-                .with("signed rows", verdict.rows())
+                .with("rows", verdict.rows())
                 .withJson("providers", hashes(verdict.providers()))
                 .withJson("networks", hashes(verdict.networks()))
                 .with("recomputed", verdict.recomputed())

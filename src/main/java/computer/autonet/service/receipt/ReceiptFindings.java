@@ -38,7 +38,7 @@ final class ReceiptFindings {
         if (recomputed.isPresent()) {
             shown.add("the model with this hash gives the same bytes on this machine's CPU");
         } else {
-            unchecked.add(0, "that the model really gives this output");
+            unchecked.add(0, "that the model really gives this output; --recompute checks all that is listed here");
         }
         model.name().ifPresent(name -> {
             if (recomputed.filter(ReceiptFunction::hasItsName).isPresent()) {

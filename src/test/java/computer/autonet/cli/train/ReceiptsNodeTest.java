@@ -319,7 +319,7 @@ class ReceiptsNodeTest {
                     assert len(autonet.verify(receipt)["unchecked"]) == 3
                     assert autonet.verify(receipt, recompute=True, base="reranker")["unchecked"] == []
                     assert autonet.receipt("pairs.csv", "pairs.csv.input.csv", 2, out="row.json") == receipt
-                    assert autonet.verify("pairs.csv", "pairs.csv.input.csv")["signedRows"] == 3
+                    assert autonet.verify("pairs.csv", "pairs.csv.input.csv")["rows"] == 3
                     receipt["source"]["text"] = "good"
                     try:
                         autonet.verify(receipt, recompute=True, base="reranker")
