@@ -184,9 +184,12 @@ final class EmbeddingTask implements FileTask, ResultLayout {
                 }
                 reader.readRows(file, EncoderInputs.Pairs.NEVER, prefix, input -> {}, (row, tokens) -> {
                     List<String> warnings = tokens.get().warnings();
-                    List<String> texts =
-                            nearest.map(choices -> choices.textsOf(row.text())).orElse(List.of(row.text()));
-                    var read = BatchLines.Rows.of(texts.stream().map(this::row).toList(), warnings);
+                    List<BatchRow> own = nearest.isPresent()
+                            ? nearest.get().textsOf(row.text()).stream()
+                                    .map(this::row)
+                                    .toList()
+                            : List.of(row(row.text()));
+                    var read = BatchLines.Rows.of(own, warnings);
                     BatchLines.add(request, row.line(), row.kept(), read, rows, lines);
                 });
             });

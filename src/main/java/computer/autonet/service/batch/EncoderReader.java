@@ -103,12 +103,22 @@ final class EncoderReader implements AutoCloseable {
             List<String> texts,
             List<InputTokenizer.Tokenized> tokenized,
             Consumer<TokenRows.Input> check) {
-        List<TokenRows.Input> inputs =
-                tokenized.stream().map(InputTokenizer.Tokenized::input).toList();
-        inputs.forEach(check);
+        List<TokenRows.Input> inputs = new ArrayList<>(tokenized.size());
+        boolean cut = false;
+        boolean unreadable = false;
+        for (InputTokenizer.Tokenized each : tokenized) {
+            check.accept(each.input());
+            inputs.add(each.input());
+            cut |= each.cut();
+            unreadable |= each.unreadable();
+        }
+        boolean blank = query.filter(String::isBlank).isPresent();
+        for (String text : texts) {
+            blank |= text.isBlank();
+        }
         String origin = Long.toString(line);
         List<String> warnings = new ArrayList<>();
-        if (Stream.concat(query.stream(), texts.stream()).anyMatch(String::isBlank)) {
+        if (blank) {
             counts.mark(
                     InputCounts.Kind.EMPTY,
                     origin,
@@ -117,7 +127,7 @@ final class EncoderReader implements AutoCloseable {
                     "remove such rows, or check the column",
                     warnings);
         }
-        if (tokenized.stream().anyMatch(InputTokenizer.Tokenized::cut)) {
+        if (cut) {
             counts.mark(
                     InputCounts.Kind.CUT,
                     origin,
@@ -127,7 +137,7 @@ final class EncoderReader implements AutoCloseable {
                     "split long texts",
                     marksCuts ? warnings : new ArrayList<>());
         }
-        if (tokenized.stream().anyMatch(InputTokenizer.Tokenized::unreadable)) {
+        if (unreadable) {
             counts.mark(
                     InputCounts.Kind.UNREADABLE,
                     origin,
