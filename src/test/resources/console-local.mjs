@@ -140,8 +140,9 @@ async function judges() {
   // A node's console reads the transcripts in the browser.
   const shown = await page.evaluate(async () => {
     const id = location.hash.split('/').at(-1);
-    const [{ process }, { publicTrial }] = await Promise.all([import('./api.js'), import('./reasons.js')]);
-    const [part] = await publicTrial(id, (await process(id)).state);
+    const [{ process }, { publicTrial }] = await Promise.all([import('./api.js'), import('./public-decisions.js')]);
+    const part = document.createElement('div');
+    part.append(...(await publicTrial(id, (await process(id)).state)).body.filter(Boolean));
     return { text: part.textContent, markup: part.querySelectorAll('img, b').length };
   });
   assert.equal(shown.markup, 0);

@@ -20,7 +20,10 @@ await page.getByRole('link', { name: 'Penguin species' }).click();
 await page.getByRole('heading', { level: 1, name: 'Penguin species' }).waitFor();
 if (!page.url().endsWith(trained)) problems.push(`the search led to ${page.url()}`);
 for (const text of ['accuracy by round', 'loss by round', 'The result is round', 'finished']) await page.getByText(text).first().waitFor();
-console.log(`rounds ${await card('Rounds')}, spent ${await card('Spent')}`);
+console.log(`rounds ${await card('Rounds')}, spent ${await page.locator('.cards div', { hasText: 'Spent' }).locator('data').getAttribute('value')}`);
+const payees = await page.getByRole('region', { name: 'Payments and penalties' }).first().locator('td:first-child').allInnerTexts();
+if (!payees.length || new Set(payees).size !== payees.length) problems.push(`the newest round paid: ${payees}`);
+await page.getByText("earnings are after the validators' fee of 2%").waitFor();
 
 await page.getByLabel('bill length mm').fill('long');
 await page.getByRole('button', { name: 'Predict' }).click();

@@ -15,7 +15,7 @@ await page.goto(`${base}/`);
 await page.getByRole('heading', { level: 1, name: /^Network/ }).waitFor();
 await page.keyboard.press('Tab');
 await page.keyboard.press('Tab');
-for (let tabs = 0; tabs < 10 && await page.evaluate(() => document.activeElement.id) !== 'id'; tabs++) await page.keyboard.press('Tab');
+for (let tabs = 0; tabs < 11 && await page.evaluate(() => document.activeElement.id) !== 'id'; tabs++) await page.keyboard.press('Tab');
 await page.keyboard.type('dao');
 await page.keyboard.press('Enter');
 await page.getByRole('heading', { level: 1, name: 'Readers' }).waitFor();

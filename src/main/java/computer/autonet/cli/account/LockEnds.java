@@ -1,5 +1,6 @@
 package computer.autonet.cli.account;
 
+import computer.autonet.base.ProcessId;
 import computer.autonet.base.Durations;
 import computer.autonet.base.Hash;
 import computer.autonet.client.RefusedException;
@@ -11,7 +12,6 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.output.Report;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,18 +20,19 @@ record LockEnds(Session session, Hash owner) {
     /** An account can name a thousand markets, and each read wakes one. */
     private static final int MAX_MARKETS = 16;
 
-    /** One row for each stake at a market. */
+    /** One row for each market that holds a stake, which can consist of several locks. */
     List<Report> marketStakes(AccountState account) {
-        List<Report> rows = new ArrayList<>();
-        account.locks().entrySet().stream()
-                .filter(row -> ProviderStanding.isStake(row.getValue()))
+        return account.locks().values().stream()
+                .filter(ProviderStanding::isStake)
+                .map(Lock::holder)
+                .distinct()
                 .limit(MAX_MARKETS)
-                .forEach(row -> standing(row.getValue())
-                        .ifPresent(standing -> rows.add(new Report()
-                                .with("lock", row.getKey())
+                .flatMap(market -> standing(market).stream()
+                        .map(standing -> new Report()
+                                .with("market", market)
                                 .with("pay to come", standing.pay())
-                                .with("stake returns", standing.whenReturned(nowMillis())))));
-        return rows;
+                                .with("stake returns", standing.whenReturned(nowMillis()))))
+                .toList();
     }
 
     /** The account's own refusal gives only a number of milliseconds, and stored logs fix its text. */
@@ -43,7 +44,7 @@ record LockEnds(Session session, Hash owner) {
         }
         String held = "lock " + number + " is held by " + lock.holder().brief() + " as " + lock.purpose();
         if (lock.untilMillis() == Long.MAX_VALUE) {
-            Optional<ProviderStanding> standing = ProviderStanding.isStake(lock) ? standing(lock) : Optional.empty();
+            Optional<ProviderStanding> standing = ProviderStanding.isStake(lock) ? standing(lock.holder()) : Optional.empty();
             return stillLocked(
                     held + ", and returns by itself "
                             + standing.map(found -> found.whenReturned(nowMillis()))
@@ -65,9 +66,9 @@ record LockEnds(Session session, Hash owner) {
     }
 
     /** A market that does not answer must not hide the account. */
-    private Optional<ProviderStanding> standing(Lock lock) {
+    private Optional<ProviderStanding> standing(ProcessId market) {
         try {
-            return ProviderStanding.read(session.client(), lock.holder(), owner);
+            return ProviderStanding.read(session.client(), market, owner);
         } catch (RefusedException | UnreachableException e) {
             return Optional.empty();
         }

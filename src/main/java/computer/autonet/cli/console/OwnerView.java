@@ -23,6 +23,10 @@ record OwnerView(Session session, SigningKey key, ProcessId id, ProjectState.Fou
     private static final String LABEL = "Cancel the project";
     private static final String PROPOSE = "Propose to cancel";
 
+    /** It names no round, because the project goes on between the checkpoint that was read and the signature. */
+    private static final String EFFECT =
+            "a round that is under way when this arrives is finished and paid, even one that this page does not show yet; then the unspent budget returns to the owner";
+
     private boolean isOwn() {
         return project.owner().equals(key.identity());
     }
@@ -59,7 +63,7 @@ record OwnerView(Session session, SigningKey key, ProcessId id, ProjectState.Fou
                 LABEL,
                 ProjectName.displayOrKind(project.terms()),
                 "",
-                List.of(ProjectClosing.effect(project), "A cancelled project cannot be continued."),
+                List.of(EFFECT, "A cancelled project cannot be continued."),
                 () -> ProjectClosing.close(session, key, id.toString()));
     }
 }

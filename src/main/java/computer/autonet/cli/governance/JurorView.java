@@ -201,6 +201,9 @@ public final class JurorView implements PersonalView {
     @Override
     public SigningRequest prepare(String action, String text) {
         String subject = title(trial.matter());
+        if (action.equals(STATE)) {
+            PersonalView.requireText(text);
+        }
         if (action.equals(STATE) && mayState()) {
             return new SigningRequest(
                     "Submit statement",

@@ -168,6 +168,7 @@ public final class MemberView implements PersonalView {
     public SigningRequest prepare(String action, String text) {
         String comment = comments().get(action);
         if (comment != null) {
+            PersonalView.requireText(text);
             return new SigningRequest(
                     comment,
                     motion.title(),

@@ -19,6 +19,13 @@ public interface PersonalView {
                 .toList();
     }
 
+    /** Refuses a blank comment or statement before it is offered for signing. */
+    static void requireText(String text) {
+        if (text.isBlank()) {
+            throw CliException.users("INVALID_ARGUMENT", "the text is empty", "write something other than spaces");
+        }
+    }
+
     static CliException unavailable() {
         return CliException.users("ACTION_UNAVAILABLE", "this action is not open to you now", "reload the page");
     }

@@ -15,6 +15,7 @@ import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.deployment.DeploymentCommand;
 import computer.autonet.protocol.deployment.DeploymentRules;
+import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.proposal.Motion;
 import computer.autonet.protocol.proposal.ProposalReview;
@@ -46,6 +47,7 @@ final class ProposalReport {
                 .with("author", motion.author())
                 .with("digest", VoteDigests.of(motion))
                 .with("stage", stage(put, trial))
+                .with("why", put instanceof ProposalState.Closed closed ? whyRejected(closed) : Optional.empty())
                 .with("project", put instanceof ProposalState.Closed closed ? closed.created() : Optional.empty())
                 .with(motion.review().isPresent() ? "review" : "review so far", ProposalTrial.finding(motion, trial))
                 .with("review trial", motion.review().map(ProposalReview::trial));
@@ -92,6 +94,24 @@ final class ProposalReport {
                         + " for and " + DaoCommands.weight(asset, count.against()) + " against, of "
                         + DaoCommands.weight(asset, motion.roll().weight()) + "."));
         return sentences;
+    }
+
+    /** The rules note no reason for a proposal that lacked votes. */
+    private static Optional<String> whyRejected(ProposalState.Closed closed) {
+        if (closed.ending() != ProposalState.Ending.REJECTED || !closed.note().isEmpty()) {
+            return Optional.empty();
+        }
+        Count count = closed.count();
+        if (!(closed.motion().charter().procedure() instanceof Procedure.Vote vote)) {
+            return Optional.of("too few members approved it");
+        } else if (!count.reaches(vote.threshold(), count.support().plus(count.against()))) {
+            return Optional.of("too few of the votes cast were for it");
+        }
+        return Optional.of(
+                count.reaches(vote.quorum(), closed.motion().roll().weight())
+                        ? "nobody voted for it"
+                        : "it missed the quorum: " + Unit.SHARE.write(vote.quorum())
+                                + " of all votes had to be for it");
     }
 
     private static String side(Remark remark) {

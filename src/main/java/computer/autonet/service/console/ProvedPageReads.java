@@ -20,6 +20,7 @@ import computer.autonet.v1.GetNetworkRequest;
 import computer.autonet.v1.GetNetworkResponse;
 import computer.autonet.v1.GetProcessRequest;
 import computer.autonet.v1.GetProjectStatusRequest;
+import computer.autonet.v1.GetSolverRequest;
 import computer.autonet.v1.ListBlobsRequest;
 import computer.autonet.v1.ListEarningsRequest;
 import computer.autonet.v1.ListProcessesRequest;
@@ -67,6 +68,8 @@ final class ProvedPageReads implements LocalEdge.Reads {
             return gateway.getProcess(process);
         } else if (request instanceof GetAccountRequest account) {
             return gateway.getAccount(account);
+        } else if (request instanceof GetSolverRequest solver) {
+            return gateway.getSolver(solver);
         } else if (request instanceof GetNetworkRequest network) {
             return gateway.getNetwork(network).thenCompose(shown -> withProvedFields(client, shown));
         } else if (request instanceof ListBlobsRequest blobs) {

@@ -115,6 +115,8 @@ class ConsoleActionsTest extends AtAShell {
 
         JsonNode shown = prepare(proposal, "approve");
         prepare(proposal, "decline");
+        assertThatThrownBy(() -> call("Prepare", Map.of("process", proposal, "action", "NEITHER", "text", "   ")))
+                .hasMessageContaining("the text is empty");
         assertThat(shown.get("facts").toString())
                 .contains("20 ATN", shell.identity("alice").toString())
                 .doesNotContain("Harmless");

@@ -29,7 +29,6 @@ import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Printed;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -388,11 +387,10 @@ class OwnerConsoleTest {
         BigDecimal earned = participants.findValuesAsText("earned").stream()
                 .map(BigDecimal::new)
                 .reduce(BigDecimal.ZERO, BigDecimal::add);
-        String paid =
-                earned.setScale(2, RoundingMode.HALF_UP).stripTrailingZeros().toPlainString();
+        var paid = earned.movePointRight(Amount.DECIMALS).toBigIntegerExact();
         assertThat(said.lines())
                 .contains(
-                        "rounds 5 of 5, spent " + paid + " ATN",
+                        "rounds 5 of 5, spent " + paid,
                         String.format(
                                 Locale.ROOT,
                                 "predicted %s %.2f%%",
@@ -400,7 +398,7 @@ class OwnerConsoleTest {
                                 100 * probability),
                         "error Column 'bill_length_mm': 'long' is not a finite number; write a number, or leave the cell empty.",
                         "remaining 40 ATN",
-                        "owner spent " + earned.movePointRight(Amount.DECIMALS).toBigIntegerExact(),
+                        "owner spent " + paid,
                         "awaited "
                                 + Stream.of(identity("b", "solver-1"), identity("b", "solver-2"))
                                         .sorted()

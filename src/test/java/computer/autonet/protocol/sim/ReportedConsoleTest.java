@@ -100,7 +100,14 @@ class ReportedConsoleTest {
                             "reported"))
                     .startsWith("passed: ");
             workshop.rule(trial, UPHELD);
-            assertThat(Browser.views("banned", address, project, "Jurors ruled", owner, "banned"))
+            workshop.until(workshop.world::isQuiet);
+            assertThat(Browser.views(
+                            "banned",
+                            address,
+                            project,
+                            "Jurors ruled|stagebanned|1 ATNincluding the jurors' fees",
+                            owner,
+                            "banned|1 ATNpaid to"))
                     .startsWith("passed: ");
         }
     }

@@ -3,6 +3,8 @@ package computer.autonet.protocol.sim;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.blob.DiskBlobs;
 import computer.autonet.app.bench.sim.SimulatedProcess.Stored;
+import computer.autonet.audit.ExportFolder;
+import computer.autonet.audit.ExportedLogs;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Changes;
 import computer.autonet.base.Identity;
@@ -10,7 +12,9 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.Shell;
 import computer.autonet.client.NodeGateway;
+import computer.autonet.client.Replica;
 import computer.autonet.codec.EntryCodec;
+import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.gateway.GatewayEndpoint;
@@ -24,6 +28,7 @@ import computer.autonet.process.host.Question;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Input;
+import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.Local;
@@ -36,6 +41,8 @@ import computer.autonet.v1.ListMembersResponse;
 import computer.autonet.v1.ListStakesRequest;
 import computer.autonet.v1.ListStakesResponse;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,6 +55,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -64,6 +72,9 @@ final class ServedWorld implements AutoCloseable {
     /** Processes that do not answer. */
     final Set<ProcessId> unreachable = ConcurrentHashMap.newKeySet();
 
+    private record Recorded(List<Bytes> entries, ProcessState<?> state) {}
+
+    private final Map<ProcessId, Recorded> recorded = new ConcurrentSkipListMap<>();
     private final World world;
     private final ActorSystem<Void> system;
 
@@ -84,6 +95,22 @@ final class ServedWorld implements AutoCloseable {
                 DispatchingTrainer.withThreads(1),
                 address -> CompletableFuture.completedFuture(Optional.empty()),
                 () -> CompletableFuture.completedFuture(ListMembersResponse.getDefaultInstance()));
+    }
+
+    /** Also lists and serves the processes of one kind from another network's export, and returns the first. */
+    ProcessId addRecorded(Path export, Kind kind) throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(export)) {
+            var logs = new ExportedLogs(new ExportFolder(zip.getPath("/")));
+            List<ProcessId> ids =
+                    logs.processes().stream().filter(id -> id.kind() == kind).toList();
+            for (ProcessId id : ids) {
+                List<Bytes> entries = logs.entries(id, 0);
+                Replica replica = Replica.of(id, GenesisCodec.fromJson(logs.genesisJson()));
+                entries.forEach(stored -> replica.take(EntryCodec.read(id, stored)));
+                recorded.put(id, new Recorded(entries, replica.process()));
+            }
+            return ids.get(0);
+        }
     }
 
     /** Serves HTTP on a free port, and returns its address. */
@@ -160,8 +187,8 @@ final class ServedWorld implements AutoCloseable {
     private final class Logs implements ProcessAccess {
         @Override
         public synchronized CompletionStage<Boolean> hasBegun(ProcessId process) {
-            return CompletableFuture.completedFuture(
-                    !world.host(process).journal.isEmpty());
+            return CompletableFuture.completedFuture(recorded.containsKey(process)
+                    || !world.host(process).journal.isEmpty());
         }
 
         @Override
@@ -170,12 +197,17 @@ final class ServedWorld implements AutoCloseable {
             if (unreachable.contains(process)) {
                 return CompletableFuture.failedFuture(Problem.of(Code.FULL, "it is busy", "repeat the request"));
             }
+            Recorded other = recorded.get(process);
             return CompletableFuture.completedFuture(
-                    ProcessView.of(world.host(process).state(), question));
+                    ProcessView.of(other == null ? world.host(process).state() : other.state(), question));
         }
 
         @Override
         public synchronized Source<Bytes, NotUsed> entries(ProcessId process, long fromSlot) {
+            Recorded other = recorded.get(process);
+            if (other != null) {
+                return Source.from(other.entries()).drop(fromSlot);
+            }
             return Source.from(
                             world.host(process).journal.stream().skip(fromSlot).toList())
                     .map(stored -> readable(process, stored));
@@ -191,6 +223,7 @@ final class ServedWorld implements AutoCloseable {
             return Source.completionStage(changedLogs(Bytes.EMPTY, kinds))
                     .flatMapConcat(ChangedLogs::revisions)
                     .map(Map.Entry::getKey)
+                    .concat(Source.from(recorded.keySet()).filter(id -> kinds.isEmpty() || kinds.contains(id.kind())))
                     .filter(id -> id.hash().toHex().startsWith(hexPrefix));
         }
 

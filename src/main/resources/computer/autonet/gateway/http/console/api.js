@@ -3,28 +3,40 @@
 /** Whether `autonet console` serves the pages, and not a node. */
 export const isLocal = () => Boolean(document.querySelector('script[src="local.js"]'));
 
-export class Refusal extends Error {}
+/** `lasting` says that asking again would not help. */
+export class Refusal extends Error {
+  lasting = false;
+}
+
+/** A browser says only "Failed to fetch". */
+function unanswered() {
+  throw new Error(`${isLocal() ? 'autonet console' : 'The node'} does not answer: it has stopped, or this machine is offline.`);
+}
+
+export const ask = (address, options) => fetch(address, options).then(answer, unanswered);
 
 export async function answer(response) {
   if (response.ok) return response;
   const problem = await response.json().catch(() => ({ detail: response.statusText }));
-  throw new Refusal(`${problem.code ?? response.status}: ${problem.detail}${problem.remedy ? `; ${problem.remedy}` : ''}`);
+  const refusal = new Refusal(`${problem.code ?? response.status}: ${problem.detail}${problem.remedy ? `; ${problem.remedy}` : ''}`);
+  refusal.lasting = response.status < 500 && response.status !== 429;
+  throw refusal;
 }
 
 export const query = fields => new URLSearchParams(Object.entries(fields).flatMap(([name, value]) => [value].flat().map(each => [name, String(each)])));
 
 export async function get(call, fields = {}) {
-  return (await answer(await fetch(`/v1/${call}?${query(fields)}`))).json();
+  return (await ask(`/v1/${call}?${query(fields)}`)).json();
 }
 
 export async function post(call, body) {
   const headers = { 'Content-Type': 'application/json' };
-  return (await answer(await fetch(`/v1/${call}`, { method: 'POST', headers, body: JSON.stringify(body) }))).json();
+  return (await ask(`/v1/${call}`, { method: 'POST', headers, body: JSON.stringify(body) })).json();
 }
 
 /** All messages of a call that streams, and ends. */
 export async function all(call, fields = {}) {
-  const text = await (await answer(await fetch(`/v1/${call}?${query(fields)}`))).text();
+  const text = await (await ask(`/v1/${call}?${query(fields)}`)).text().catch(unanswered);
   const events = text.split(/\n\n+/).map(event => Object.fromEntries(
     event.split('\n').filter(line => line.includes(':')).map(line => [line.slice(0, line.indexOf(':')), line.slice(line.indexOf(':') + 1)])));
   const problem = events.find(event => event.event === 'problem');
@@ -87,8 +99,10 @@ export async function process(id, rows = 200) {
 
 const UNIT = 10n ** 18n;
 
-export function atn(units, decimals = 4) {
-  const value = BigInt(units || 0) + UNIT / (2n * 10n ** BigInt(decimals));
+/** As the commands write an amount: rounded down, to these decimals or to three significant digits. */
+export function atn(units, least = 4) {
+  const value = BigInt(units || 0);
+  const decimals = Math.max(least, 21 - String(value).length);
   const rest = (value % UNIT).toString().padStart(18, '0').slice(0, decimals).replace(/0+$/, '');
   return `${(value / UNIT).toLocaleString('en')}${rest ? `.${rest}` : ''}`;
 }

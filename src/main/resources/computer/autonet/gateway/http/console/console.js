@@ -1,10 +1,15 @@
 import * as api from './api.js';
 import { el, renew } from './view.js';
+import { rememberAddresses } from './find.js';
 import { pages } from './pages.js';
+import { LIST_REFRESH_MILLIS } from './projects.js';
 import { watch } from './watch.js';
 
 const PAUSE_MILLIS = 500;
 const RETRY_MILLIS = 5000;
+
+/** A page that follows a log also shows figures from other logs. */
+const FOLLOWED_REFRESH_MILLIS = 30_000;
 
 const main = document.getElementById('main');
 const status = document.getElementById('status');
@@ -15,10 +20,19 @@ let waiting;
 let changed = false;
 let refresh;
 
+/** An address that was typed may have a percent sign that escapes nothing. */
+function decoded(part) {
+  try {
+    return decodeURIComponent(part);
+  } catch {
+    return part;
+  }
+}
+
 /** The page that the address names, with what follows it. */
 function route() {
-  const [name, ...rest] = location.hash.replace(/^#\//, '').split('/').map(decodeURIComponent);
-  return pages[name || 'network'] ? [pages[name || 'network'], rest] : [pages.lost, []];
+  const [name, ...rest] = location.hash.replace(/^#\//, '').split('/').map(decoded);
+  return Object.hasOwn(pages, name || 'network') ? [pages[name || 'network'], rest] : [pages.lost, []];
 }
 
 /** Shows what has changed, one time after another, at most twice a second. */
@@ -32,6 +46,12 @@ function soon() {
   }, PAUSE_MILLIS);
 }
 
+/** A hidden tab waits until it is looked at. */
+function whenVisible() {
+  if (document.hidden) document.addEventListener('visibilitychange', whenVisible, { once: true });
+  else soon();
+}
+
 /** Changes the page, but not where on the screen its reader is: at what has the focus, or else at what stands first. */
 function inPlace(change) {
   const top = element => element.getBoundingClientRect().top;
@@ -42,8 +62,11 @@ function inPlace(change) {
   if (mark?.isConnected) window.scrollBy({ top: top(mark) - before, behavior: 'instant' });
 }
 
-/** @param moved whether the reader has come to another page */
-async function show(moved) {
+/**
+ * @param moved whether the reader has come to another page
+ * @param retried whether that page has failed to load before, so that the focus stays where it is
+ */
+async function show(moved, retried = false) {
   if (moved) {
     clearTimeout(refresh);
     leave();
@@ -62,6 +85,7 @@ async function show(moved) {
     current ? item.setAttribute('aria-current', 'page') : item.removeAttribute('aria-current');
   }
   let content;
+  let failed;
   try {
     await api.kindNames();
     content = await page(...parameters);
@@ -72,23 +96,29 @@ async function show(moved) {
       setTimeout(soon, RETRY_MILLIS);
       return;
     }
-    content = { title: 'This cannot be shown', body: [el('p', { class: 'error', role: 'alert' }, failure.message)] };
+    failed = failure;
+    content = {
+      title: 'This cannot be shown',
+      body: [el('p', { class: 'error', role: 'alert' }, failure.message), !failure.lasting && el('p', {}, 'This page tries again every few seconds.')],
+    };
   }
   if (mine !== shown) return;
   main.removeAttribute('aria-busy');
   status.textContent = '';
   clearTimeout(refresh);
-  if (content.refreshMillis) refresh = setTimeout(soon, content.refreshMillis);
+  if (!failed) refresh = setTimeout(whenVisible, content.refreshMillis ?? (content.process ? FOLLOWED_REFRESH_MILLIS : LIST_REFRESH_MILLIS));
+  else if (!failed.lasting) refresh = setTimeout(() => show(true, true), RETRY_MILLIS);
   document.title = `${content.title} – Autonet`;
   const now = main.cloneNode(false);
   now.append(el('h1', {}, content.title), ...content.body.flat(Infinity).filter(Boolean));
+  rememberAddresses(now);
   if (!moved) {
     inPlace(() => renew(main, now));
     return;
   }
   main.replaceChildren(...now.childNodes);
   // Who has just come begins at the top; who has followed a link goes on with what it shows.
-  if (mine > 1) {
+  if (mine > 1 && !retried) {
     main.focus({ preventScroll: true });
     window.scrollTo(0, 0);
   }

@@ -15,7 +15,7 @@ import { el, facts, link, part, section } from './view.js';
 /** @typedef {import('./assistant.js').Assistant} Assistant */
 /**
  * @typedef {View & { organisation: string, organisationName: string, author: string, review?: string, reviewTrial?: string, appeal?: string,
- *   reviewSoFar?: string, trial?: string, for?: string, against?: string,
+ *   why?: string, reviewSoFar?: string, trial?: string, for?: string, against?: string,
  *   leads?: string, ofAll: string, facts: string[], details: { alternative: number, detail: string }[], ranks: boolean,
  *   continuous: boolean, judging: boolean, assistant?: Assistant, alternatives: { number: number, text: string }[],
  *   remarks: { number: number, author: string, answers: string, side: string, text: string }[] }} Proposal
@@ -58,7 +58,7 @@ export function proposalPage(id, view) {
     refreshMillis: view.assistant?.pending || view.continuous || view.judging ? REFRESH_MILLIS : undefined,
     body: [
       facts([['organisation', [el('bdi', {}, view.organisationName), ' ', link(view.organisation)]], ['author', identity(view.author)],
-        ['stage', readable(view.stage)], ['review', review && readable(review)],
+        ['stage', readable(view.stage)], ['why', view.why], ['review', review && readable(review)],
         [view.appeal ? 'appeal at' : 'trial', trial && link(trial)], ['project', view.project && link(view.project)],
         ['leading', isPoll ? view.leads : undefined],
         ['votes', view.for === undefined ? undefined : `${view.for} for and ${view.against} against, of ${view.ofAll}`]]),

@@ -5,7 +5,6 @@ import { time } from './api.js';
 import { constitutionPage, proposalPage, trialPage } from './decisions.js';
 import { ownedProjects } from './owner.js';
 import { pages } from './pages.js';
-import { LIST_REFRESH_MILLIS } from './projects.js';
 import { reasonSection } from './reasons.js';
 import { records } from './records.js';
 import { UNVERIFIED, actionForm, call, redeem } from './signing.js';
@@ -50,7 +49,6 @@ async function waiting() {
   const [{ items }, projects] = await Promise.all([call('Waiting'), projectsOf(address, 'Your projects')]);
   return {
     title: 'Waiting for you',
-    refreshMillis: LIST_REFRESH_MILLIS,
     body: [
       items.length ? records('Open decisions', ['subject', 'your part', 'from', 'until (UTC)'], items.map(({ process, title, task, source, dueMillis }) => [
         el('a', { href: `#/process/${process}`, class: 'named' }, el('bdi', {}, title)), task, link(source), el('time', {}, time(dueMillis).slice(0, 16))]))

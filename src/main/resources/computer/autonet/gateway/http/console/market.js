@@ -1,8 +1,9 @@
 // @ts-check
 // The list of inference markets, and the page of one.
 
-import { all, brief, get, hex, process, processId, processes } from './api.js';
+import { all, brief, get, hex, process, processId, processes, time } from './api.js';
 import { amount, inAtn, named, sum, summaries } from './money.js';
+import { purchaseSection, quantity, readPurchases, totalOf } from './purchases.js';
 import { at } from './stakes.js';
 import { records } from './records.js';
 import { el, facts, link, person, section } from './view.js';
@@ -25,7 +26,7 @@ import { cards, duration } from './widgets.js';
  * A MarketState of market.proto.
  * @typedef {object} Market
  * @property {string} founder
- * @property {{ project: Id, function?: { description: string }, court: Id, royalty: string, beneficiary: string, chain?: { bridge: Id }, answerMillis: string, windowMillis: string }} terms
+ * @property {{ project: Id, function?: { description: string, files: string[], name?: { name: string, revision: string } }, court: Id, royalty: string, beneficiary: string, chain?: { bridge: Id }, answerMillis: string, windowMillis: string }} terms
  * @property {{ key: string, value: Provider }[]} providers
  * @property {{ key: string, value: { available: string, closing: boolean } }[]} tabs
  * @property {{ key: string, value: Trial }[]} trials
@@ -62,9 +63,6 @@ const ranked = ({ providers }) => providers.toSorted((one, other) =>
 
 /** @param {Market} state */
 const lowestPrice = state => ranked(state).find(isActive)?.value.offer.price;
-
-/** @param {Market} state */
-const answers = ({ providers }) => sum(providers.map(({ value }) => value.history.answered)).toLocaleString('en');
 
 /**
  * The body of a decoded event.
@@ -159,7 +157,7 @@ function convictions(record) {
 
 /** @param {Market} state */
 const providerSection = state => section('Providers', state.providers.length ? [
-  records('Providers', ['provider', 'status', '#price in ATN', '#stake', '#model round', '#busy', '#answered', '#declined', '#missed', '#convicted'],
+  records('Providers', ['provider', 'status', '#price in ATN', '#stake', '#model round', '#busy', '#pieces answered', '#declined', '#missed', '#convicted'],
     ranked(state).map(({ key, value: { offer, status, stake, pending, history } }) =>
       [person(key), el('span', { class: status === ACTIVE ? 'badge complete' : 'badge waiting' }, STATUS.get(status)),
         amount(offer.price), amount(stake), String(offer.round), `${pending}\u00a0of\u00a0${offer.capacity}`, history.answered, history.declined,
@@ -183,37 +181,65 @@ const reputationSection = state => state.providers.length ? section('Reputation 
 const functionName = ({ terms }) => terms.function && `function ${brief(hex(terms.function.description))}`;
 
 /**
+ * A name is only the word of the market's founder (MARKET-40).
+ * @param {Market} state
+ */
+const claimedName = ({ terms }) => terms.function?.name
+  && [el('bdi', {}, terms.function.name.name), ' ', el('span', { class: 'soft' }, '(claimed)')];
+
+/** @type {Map<string, string>} */
+const creations = new Map();
+
+/** @param {string} id */
+async function created(id) {
+  if (!creations.has(id)) {
+    const [first] = await all('ReadEntries', { process: id, from_slot: 0, max_entries: 1 });
+    if (first?.decoded) creations.set(id, first.decoded.timestampMillis);
+  }
+  return time(creations.get(id)).slice(0, 16);
+}
+
+/**
  * The title and sections of a market's page.
  * @param {string} id
  */
 export async function market(id) {
-  /** @type {{ state: Market }} */
-  const { state } = await process(id, STATE_ROWS);
+  /** @type {{ state: Market, entries: number }} */
+  const { state, entries } = await process(id, STATE_ROWS);
   const { terms } = state;
   const [project, court] = [processId(terms.project), processId(terms.court)];
-  const [names, trials] = await Promise.all([summaries(terms.function ? [] : [project]), tried(id, court), readReputations(state)]);
+  const [names, trials, bought, createdAt] = await Promise.all([
+    summaries(terms.function ? [] : [project]), tried(id, court), readPurchases(id, entries), created(id), readReputations(state)]);
+  const sold = totalOf(bought.purchases);
+  const sellers = new Set(bought.purchases.flatMap(({ providers }) => [...providers.keys()])).size;
+  const claim = terms.function?.name;
   const price = lowestPrice(state);
   const unit = terms.function ? 'per input, token or million gas' : 'per input or token';
   const tabs = state.tabs.filter(({ value }) => !value.closing);
   return {
-    title: `Market for ${functionName(state) ?? names.get(project)?.name ?? brief(project)}`,
+    title: `Market for ${(claim && `“${claim.name}”`) ?? functionName(state) ?? names.get(project)?.name ?? brief(project)}`,
     body: [
+      claim && el('p', { class: 'soft' }, "The model's name is the claim of the market's founder. Only the hash of its function says what is sold."),
       cards([
         ['lowest price', price ? inAtn(price) : 'none', price ? unit : 'no active provider'],
-        ['providers', String(state.providers.filter(isActive).length), `active, of ${state.providers.length}`],
-        ['answers', answers(state), 'by these providers'],
+        ['active providers', String(state.providers.filter(isActive).length), `${sellers} ${sellers === 1 ? 'has' : 'have'} sold here`],
+        [bought.complete ? 'sold' : 'sold recently', quantity(sold), ['for ', inAtn(sold.cost)]],
         ['open tabs', String(tabs.length), [inAtn(sum(tabs.map(({ value }) => value.available))), ' unspent']]]),
+      purchaseSection(bought, state.tabs),
       providerSection(state),
       reputationSection(state),
       challengeSection(trials, state),
       section('Terms', facts([
-        ['model', functionName(state) ?? named(project, names)],
+        ['model', terms.function ? claimedName(state) ?? 'its founder gave no name' : named(project, names)],
+        ['revision', claim?.revision && el('code', {}, claim.revision)],
+        ['function', terms.function && el('code', {}, hex(terms.function.description))],
         ['royalty', [`${Number(terms.royalty) / 1e4}% of each payment, to `,
           terms.chain ? ['an address on the chain, through ', link(processId(terms.chain.bridge))] : person(terms.beneficiary)]],
         ['time to answer', duration(Number(terms.answerMillis))],
         ['challenge window', duration(Number(terms.windowMillis))],
         ['court', link(court)],
         ['founder', person(state.founder)],
+        ['created (UTC)', el('time', {}, createdAt)],
         ['to buy', terms.function
           ? [el('code', {}, 'autonet infer --input'), ' or ', el('code', {}, 'autonet program map'), ' with this model or program']
           : el('code', {}, `autonet infer --market ${id} --budget 1 --input FILE`)]])),
@@ -221,22 +247,30 @@ export async function market(id) {
   };
 }
 
-/** @returns {Promise<import('./widgets.js').Page>} */
-export async function markets() {
+/** The first markets, and the number of all. */
+export async function listedMarkets() {
   const ids = /** @type {string[]} */ (await processes('market'));
   /** @type {{ id: string, state: Market }[]} */
   const read = await Promise.all(ids.slice(0, MAX_MARKETS).map(async id => ({ id, ...await process(id, PROVIDER_ROWS) })));
-  const founded = read.filter(({ state }) => state.terms);
+  return { founded: read.filter(({ state }) => state.terms), count: ids.length };
+}
+
+/** @returns {Promise<import('./widgets.js').Page>} */
+export async function markets() {
+  const { founded, count } = await listedMarkets();
   const names = await summaries(founded.filter(({ state }) => !state.terms.function).map(({ state }) => processId(state.terms.project)));
+  const dated = await Promise.all(founded.map(async each => ({ ...each, createdAt: await created(each.id) })));
+  const rows = dated.sort((one, other) => other.createdAt.localeCompare(one.createdAt)).map(({ id, state, createdAt }) => {
+    const price = lowestPrice(state);
+    const model = state.terms.function ? [el('div', {}, claimedName(state)), functionName(state)] : named(processId(state.terms.project), names);
+    return [link(id), model, price ? amount(price) : 'none', String(state.providers.filter(isActive).length), person(state.founder), el('time', {}, createdAt)];
+  });
   return {
     title: 'Markets',
     body: [
-      founded.length ? records('Markets', ['market', 'model', '#lowest price in ATN', '#active providers', '#answers'], founded.map(({ id, state }) => {
-        const price = lowestPrice(state);
-        return [link(id), functionName(state) ?? named(processId(state.terms.project), names), price ? amount(price) : 'none',
-          String(state.providers.filter(isActive).length), answers(state)];
-      })) : el('p', {}, "There is no market yet. A market sells a published model's answers: ", el('code', {}, 'autonet market create'), '.'),
-      ids.length > MAX_MARKETS ? el('p', {}, `The first ${MAX_MARKETS} of ${ids.length}. `, el('a', { href: '#/processes/market' }, 'Show more')) : undefined,
+      rows.length ? records('Markets', ['market', 'model', '#lowest price in ATN', '#active providers', 'founder', 'created (UTC)'], rows)
+        : el('p', {}, "There is no market yet. A market sells a published model's answers: ", el('code', {}, 'autonet market create'), '.'),
+      count > MAX_MARKETS ? el('p', {}, `The first ${MAX_MARKETS} of ${count}. `, el('a', { href: '#/processes/market' }, 'Show more')) : undefined,
     ],
   };
 }

@@ -22,8 +22,7 @@ export const sum = amounts => amounts.map(BigInt).reduce((total, each) => total 
 export function amount(units, suffix = '') {
   const value = BigInt(units);
   const size = value < 0n ? -value : value;
-  const digits = String(size).length;
-  const decimals = digits > 21 ? 2 : Math.min(18, Math.max(4, 21 - digits));
+  const decimals = String(size).length > 21 ? 2 : 4;
   return el('data', { value: String(value), class: value < 0n ? 'bad' : undefined }, `${value < 0n ? '−' : ''}${atn(size, decimals)}${suffix}`);
 }
 

@@ -8,7 +8,7 @@ import { records } from './records.js';
 import { el, section } from './view.js';
 import { cards, phaseBadge, progress, projectLink } from './widgets.js';
 
-/** @typedef {import('./widgets.js').Summary & { paid: string }} Summary */
+/** @typedef {import('./widgets.js').Summary} Summary */
 
 /** @param {Summary} summary */
 const row = summary => [projectLink(summary), phaseBadge(summary), progress(summary), amount(summary.paid), amount(summary.escrow),
@@ -26,7 +26,7 @@ export async function ownedProjects(owner, page, title) {
   if (!found.rows) return undefined;
   const address = (/** @type {number} */ number) => `#/identity/${owner}/${number}`;
   return section(title,
-    cards([['projects', found.rows.toLocaleString('en')], ['spent', inAtn(found.ownerPaid), 'paid to participants'],
+    cards([['projects', found.rows.toLocaleString('en')], ['spent', inAtn(found.ownerPaid), 'paid to participants and jurors'],
       ['in escrow', inAtn(found.ownerEscrow), 'includes pay that is not final']]),
     found.partial ? el('p', { role: 'status' }, 'The node has not read all projects, so these sums may be too low.') : undefined,
     found.projects.length

@@ -1,14 +1,15 @@
 // One function for each page: it reads the API and gives a title and what stands below it.
 
-import { KEPT, answer, atn, brief, get, hex, isLocal, kindNames, log, process, processes, processId, size, time, words } from './api.js';
+import { KEPT, atn, brief, get, hex, isLocal, kindNames, log, process, processes, processId, size, time, words } from './api.js';
 import { bridge } from './bridge.js';
 import { cloud, deployment } from './deployment.js';
 import { federation, studyList } from './federation.js';
+import { find } from './find.js';
 import { identityTree } from './identity.js';
 import { market, markets } from './market.js';
 import { projectOverview } from './project.js';
-import { LIST_REFRESH_MILLIS, projectList, projects } from './projects.js';
-import { publicTrial } from './reasons.js';
+import { projectList, projects } from './projects.js';
+import { publicConstitution, publicTrial, whyRejected, written } from './public-decisions.js';
 import { el, facts, link, part, person, section, table, tree } from './view.js';
 import { work } from './work.js';
 import { worker } from './worker.js';
@@ -60,11 +61,9 @@ const problemTable = found => table('Problems', ['title', '#pieces', '#solved', 
 
 async function network() {
   const [known, list, studies] = await Promise.all([get('GetNetwork'), projectList(), studyList()]);
-  const changed = new URLSearchParams((known.law.changed ?? []).map(({ key, value }) => [key, value]));
-  const written = await (await answer(await fetch(`parameters?${changed}`))).json();
+  const changed = await written(known.law.changed ?? []);
   return {
     title: `Network ${known.name}`,
-    refreshMillis: LIST_REFRESH_MILLIS,
     body: [
       section('Projects', list),
       studies,
@@ -73,7 +72,7 @@ async function network() {
         ['time', time(known.nowMillis)],
         ['issued', `${atn(known.issued)} ATN`],
         ['treasury', person(known.treasury)],
-        ['protocol parameters', (known.law.changed ?? []).map(each => `${each.key} ${written[each.key]}`).join(', ') || 'all defaults'],
+        ['protocol parameters', changed.map(pair => pair.join(' ')).join(', ') || 'all defaults'],
       ])),
       (known.enacted ?? []).length
         ? section('Scheduled parameter changes', table('Changes', ['from', 'parameters'], known.enacted.map(next => [time(next.fromMillis), next.changed]))) : undefined,
@@ -150,21 +149,10 @@ async function list(kind) {
   };
 }
 
-async function find(text) {
-  if (/^[0-9a-f]{64}$/.test(text)) {
-    const same = await processes('', { id_prefix: text });
-    location.replace(same.length ? `#/process/${same[0]}` : `#/identity/${text}`);
-    return { title: 'Found', body: [] };
-  }
-  const isKind = [...(await kindNames()).values()].includes(text);
-  const [valid, kind, digits] = /^(?:([^:]+):)?([0-9a-f]{0,64})$/.exec(isKind ? `${text}:` : text) ?? [];
-  const found = valid ? await processes(kind, { id_prefix: digits, max_rows: MAX_IDS }) : [];
-  if (found.length === 1) location.replace(`#/process/${found[0]}`);
-  return {
-    title: `Ids matching ${text}`,
-    body: [found.length ? table('Processes', ['id'], found.map(id => [link(id, id)]))
-      : el('p', {}, 'No process matches. Enter the first digits of a process id, or all 64 digits of an address.')],
-  };
+/** Its log begins with the first amendment. */
+async function constitution() {
+  const [id] = await processes('constitution');
+  return id ? pages.process(id) : publicConstitution('', { principles: (await get('GetNetwork')).principles, amendments: [] });
 }
 
 // One process
@@ -212,6 +200,17 @@ const reasons = {
   ROLE_AGGREGATOR: () => 'it published the average',
 };
 
+/** A solver is paid once for its training, and once for each check of another's (CHECK-09). */
+function byMember(earnings) {
+  const sums = [];
+  for (const { member, amount } of earnings) {
+    const own = sums.find(each => same(each.member, member)) ?? sums[sums.push({ member, amount: 0n, count: 0 }) - 1];
+    own.amount += BigInt(amount);
+    own.count++;
+  }
+  return sums;
+}
+
 /** The attempts that a log tells of, the newest first: who was paid and charged, and why. */
 function attempts(entries) {
   const found = [];
@@ -238,7 +237,8 @@ function attempts(entries) {
     else if (name === 'PayHeld') explained.push(...body.pending.liability.dissenters.map(member => ({ ...member, why: 'slashed for signing a false result' })));
     else if (name === 'RoundSettled') {
       found.find(({ summary }) => summary.model && summary.round === body.round)?.moved.push(
-        ...body.earnings.map(({ member, amount }) => [named(member), atn(amount), checked ? 'paid after the checks' : 'paid after the challenge window']));
+        ...byMember(body.earnings).map(({ member, amount, count }) => [named(member), atn(amount),
+          checked ? `paid after the checks, for ${count === 1 ? 'one training or check' : `${count} trainings and checks`}` : 'paid after the challenge window']));
     } else if (name === 'AttemptEnded') {
       const { summary, earnings } = body;
       const paid = earnings.map(({ member, amount }) => [named(member), atn(amount),
@@ -279,9 +279,10 @@ function published({ round, model }, finality) {
 async function project(id, state, entries) {
   const rounds = state.summaries ?? [];
   const logged = attempts(entries);
+  const fee = Number(state.escrow?.networkFee ?? 0) / 1e4;
   const overview = await projectOverview(id, state, entries, logged.map(({ summary }) => summary).reverse());
   const details = [
-    section('Terms', facts([['stage', stage(state)], [state.terms.safeguards?.bounty ? 'fees' : 'reward', `${atn(state.terms.reward)} ATN a round`],
+    section('Terms', facts([['stage', state.bannedBy ? 'banned' : overview.cancelled ? 'closed by its owner' : stage(state)], [state.terms.safeguards?.bounty ? 'fees' : 'reward', `${atn(state.terms.reward)} ATN a round`],
       ['model', state.terms.recipe.manifest ? `${state.terms.recipe.model}, ${state.terms.recipe.manifest.parameterCount} trainable parameters`
         : `${state.terms.recipe.model} ${state.terms.recipe.rows}x${state.terms.recipe.cols}, ${state.terms.recipe.classes} classes`],
       ['data', projectData(state.terms)], ['evaluation', truth(state.terms.truths)]])),
@@ -290,8 +291,10 @@ async function project(id, state, entries) {
         each.rejected.flatMap(who => [person(who), ' ']),
         String(each.silent.length || ''), each.model ? published(each, state.finality) : el('span', { class: 'bad' }, words(each.voided)),
         atn(each.earned), link(processId(each.task))]))),
-    section('Who earned what, and why', pay(logged.slice(0, 100))),
-    section('Members', table('Members', ['member', 'role', '#stake in ATN', '#earned', '#penalties'], members(state))),
+    section('Who earned what, and why', pay(logged.slice(0, 100)),
+      fee ? el('p', { class: 'soft' }, `As in the report of train, this pay is before the validators' fee of ${fee}%.`) : undefined),
+    section('Members', table('Members', ['member', 'role', '#stake in ATN', '#earned', '#penalties'], members(state)),
+      fee ? el('p', { class: 'soft' }, `As in their accounts, members' earnings are after the validators' fee of ${fee}%.`) : undefined),
   ];
   return { ...overview, body: [overview.body, details] };
 }
@@ -342,6 +345,7 @@ function proposal(state, phase) {
     facts([['stage', words(phase ?? '')], ['organisation', link(processId(motion.dao))], ['author', person(motion.author)], ['text', motion.text],
       ['review by judges', motion.review ? link(processId(motion.review.trial)) : ''],
       ['outcome', state.ending ? `${words(state.ending)}${state.note ? `: ${state.note}` : ''}` : ''],
+      ['why', state.ending === 'ENDING_REJECTED' && !state.note ? whyRejected(state) : ''],
       ['for', state.count ? weight(state.count.support) : ''], ['against', state.count ? weight(state.count.against) : ''],
       ['total voting weight', weight(motion.roll.weight)]]),
     section('Effects if adopted', motion.alternatives.map((each, at) => tree(each.measures, each.text || `alternative ${at + 1}`))),
@@ -355,31 +359,43 @@ function proposal(state, phase) {
   ];
 }
 
-async function one(id) {
+const sections = body => ({ body, withState: true });
+
+const reading = page => ({ ...page, body: [el('div', { class: 'reading' }, page.body)] });
+
+/** The pages of the kinds that have more than their raw state. Each gives nothing for a process that is not founded yet. */
+export const processPages = {
+  project: (id, { state }, log) => state.terms && project(id, state, log),
+  market: (id, { state }) => state.terms && market(id),
+  deployment: (id, { state }) => state.circle && deployment(id),
+  federation: (id, { state }) => (state.terms || state.joins?.length) && federation(id, state),
+  trial: async (id, { state }) => state.matter && !isLocal() && reading(await publicTrial(id, state)),
+  constitution: async (id, { state }) => !isLocal() && reading(await publicConstitution(id, state)),
+  bridge: async (id, { state }) => state.terms && sections(await bridge(id)),
+  autoid: async (id, { state }) => state.rows?.length && sections(await identityTree(id, state)),
+  task: (id, found, log) => sections(task(log)),
+  dao: async (id, { state }) => state.charter && sections(await organisation(id, state)),
+  proposal: (id, { state, phase }) => state.motion && sections(proposal(state, phase)),
+};
+
+async function one(id = '') {
   const kind = id.split(':')[0];
-  const { state, entries, phase } = await process(id);
+  const found = await process(id);
+  const { state, entries, phase } = found;
   const { entries: read, since } = await log(id, entries, kind === 'project' || kind === 'task' ? KEPT : SHOWN);
   const raw = () => [
     section('State', facts([['id', el('code', {}, id)], ['phase', words(phase ?? '')], ['entries', String(entries)]]), tree(state, 'state')),
     ...read.length ? [newest(read.slice(-Math.min(SHOWN + since, MOST_SHOWN)))] : []];
-  const service = kind === 'project' && state.terms ? await project(id, state, read)
-    : kind === 'market' && state.terms ? await market(id) : kind === 'deployment' && state.circle ? await deployment(id)
-    : kind === 'federation' && (state.terms || state.joins?.length) ? federation(id, state) : undefined;
-  if (service) return { ...service, process: id, entries, body: [service.body, el('div', { class: 'raw' }, part('Show the log and the raw state', raw))] };
-  const special = kind === 'bridge' && state.terms ? await bridge(id)
-    : kind === 'autoid' && state.rows?.length ? await identityTree(id, state)
-    : kind === 'trial' && state.matter && !isLocal() ? await publicTrial(id, state)
-    : kind === 'task' ? task(read)
-      : kind === 'dao' && state.charter ? await organisation(id, state)
-        : kind === 'proposal' && state.motion ? proposal(state, phase) : [];
+  const page = await processPages[kind]?.(id, found, read) || sections([]);
   return {
     title: state.motion?.title ?? state.name ?? brief(id),
+    ...page,
     process: id,
     entries,
-    body: [...special, ...raw()],
+    body: page.withState ? [...page.body, ...raw()] : [page.body, el('div', { class: 'raw' }, part('Show the log and the raw state', raw))],
   };
 }
 
 const lost = async () => ({ title: 'There is no such page', body: [el('p', {}, 'Begin at ', el('a', { href: '#/' }, 'the network'), '.')] });
 
-export const pages = { network, projects, work, markets, cloud, organisations, nodes, processes: list, find, process: one, identity: worker, lost };
+export const pages = { network, projects, work, markets, cloud, organisations, constitution, nodes, processes: list, find, process: one, identity: worker, lost };

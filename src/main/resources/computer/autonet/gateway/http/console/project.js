@@ -6,6 +6,7 @@ import { bountySection } from './bounties.js';
 import { ROUNDS, lineChart } from './chart.js';
 import { measured } from './measure.js';
 import { modelSection } from './model.js';
+import { inAtn, summaries } from './money.js';
 import { reportNotice } from './reported.js';
 import { modelReviews } from './reviews.js';
 import { el, link, person, section } from './view.js';
@@ -95,21 +96,20 @@ function timeLeft({ summary, nowMillis }, state, entries) {
 }
 
 /**
- * Held pay counts as spent, although the escrow still has it.
  * @param {Status} status
  * @param {State} state
- * @param {Attempt[]} attempts
- * @returns {[string, string, string][]}
+ * @param {string | undefined} paid by the escrow, as in the owner's list: it includes jurors' fees, and no pay that is still held
+ * @returns {[string, import('./widgets.js').Content, string][]}
  */
-function money({ summary }, state, attempts) {
+function money({ summary }, state, paid) {
   const held = sum(state.finality?.pending.flatMap(round => round.earnings.map(({ amount }) => amount)) ?? []);
   const left = BigInt(summary.escrow) > held ? BigInt(summary.escrow) - held : 0n;
-  const whole = !attempts.length || (attempts[0].round === 1 && attempts[0].attempt === 1);
   const ended = ['PROJECT_PHASE_COMPLETE', 'PROJECT_PHASE_CLOSED'].includes(summary.phase);
   return [
-    ['Spent', `${atn(sum(attempts.map(({ earned }) => earned)), 2)} ATN`,
-      !whole ? `since round ${attempts[0].round}` : held ? `${atn(held, 2)} held until rounds are final` : `${summary.bounty ? 'with fees of ' : ''}up to ${atn(summary.reward, 2)} a round`],
-    ['Remaining', `${atn(left, 2)} ATN`, ended && !left ? 'any rest went back to the owner' : 'in the escrow'],
+    ['Spent', paid === undefined ? 'unknown' : inAtn(paid),
+      held ? `${atn(held)} more is held until rounds are final` : state.bannedBy ? "including the jurors' fees"
+        : `${summary.bounty ? 'with fees of ' : ''}up to ${atn(summary.reward)} a round`],
+    ['Remaining', inAtn(left), ended && !left ? 'any rest went back to the owner' : 'in the escrow'],
   ];
 }
 
@@ -169,22 +169,23 @@ function describeResult({ resultRound }, { terms, finality }, attempts) {
  * @param {State} state
  * @param {Entry[]} entries the latest of its log
  * @param {Attempt[]} logged the attempts that ended in these entries, the oldest first; the state keeps only the last 100
- * @returns {Promise<import('./widgets.js').Page>}
+ * @returns {Promise<import('./widgets.js').Page & { cancelled: boolean }>}
  */
 export async function projectOverview(id, state, entries, logged) {
-  /** @type {Status} */
-  const status = await get('GetProjectStatus', { project: id });
+  /** @type {[Status, Map<string, import('./widgets.js').Summary>]} */
+  const [status, listed] = await Promise.all([get('GetProjectStatus', { project: id }), summaries([id])]);
   const { summary, resultRound } = status;
   const [oldest] = state.summaries;
   const attempts = [...logged.filter(({ round, attempt }) => oldest && (round - oldest.round || attempt - oldest.attempt) < 0), ...state.summaries];
   const builtIn = !state.terms.recipe.manifest;
   return {
     title: summary.name,
+    cancelled: summary.phase === 'PROJECT_PHASE_CLOSED',
     refreshMillis: status.wait || summary.openReports?.length || BigInt(summary.escrow) ? REFRESH_MILLIS : undefined,
     body: [
       el('p', { class: 'byline' }, phaseBadge(summary), el('span', { class: 'id', title: id }, brief(id)),
         el('span', {}, 'owner ', person(summary.owner)), el('span', {}, 'created ', el('time', {}, time(summary.createdMillis)))),
-      cards([['Rounds', progress(summary)], ['Time left', ...timeLeft(status, state, entries)], ...money(status, state, attempts)]),
+      cards([['Rounds', progress(summary)], ['Time left', ...timeLeft(status, state, entries)], ...money(status, state, listed.get(id)?.paid)]),
       state.bannedBy && el('p', { class: 'error' }, 'Jurors ruled that this project breaks the constitution, so its model is not offered. See ',
         link(processId(state.bannedBy)), '.'),
       summary.openReports?.map(reportNotice),

@@ -75,5 +75,5 @@ export const pageNumber = text => /^[1-9]\d{0,5}$/.test(text) ? Number(text) : 1
 
 /** @returns {Promise<import('./widgets.js').Page>} */
 export async function projects(page = '1', search = '') {
-  return { title: 'Projects', body: await projectList(pageNumber(page), search), refreshMillis: LIST_REFRESH_MILLIS };
+  return { title: 'Projects', body: await projectList(pageNumber(page), search) };
 }

@@ -2,14 +2,9 @@
 // The reasons of language-model judges. A judge writes its own reason, so it is quoted like any stranger's text.
 
 import { hex } from './api.js';
-import { el, facts, link, section } from './view.js';
+import { el, link, section } from './view.js';
 
 /** @typedef {{ trial: string, round: number, judge: string, vote: string, reason?: string, note?: string }} Reason */
-/** @typedef {{ juror: string, choice?: number, reasoning?: { transcript: string } }} Seat */
-/**
- * @typedef {{ matter: { question: string, confidential?: boolean, rulings: { text: string }[] }, ruling?: number,
- *   panels?: { seats: Seat[] }[] }} TrialState
- */
 
 /** The first line of a transcript (TRIAL-18), or a judge's note. Earlier methods wrote neither. */
 const REASON = /^(?:reason|note): ([^\n]{0,1100})/;
@@ -48,15 +43,11 @@ async function readReason(blob) {
 }
 
 /**
- * A trial on a node's console, which has no key and reads the transcripts itself.
+ * For a node's console, which has no key and reads the transcripts itself.
  * @param {string} trial
- * @param {TrialState} state
+ * @param {import('./public-decisions.js').TrialState} state
+ * @returns {Promise<Reason[]>}
  */
-export async function publicTrial(trial, { matter, ruling, panels = [] }) {
-  /** @type {(choice: number | undefined, otherwise: string) => string} */
-  const named = (choice, otherwise) => matter.rulings[(choice ?? 0) - 1]?.text ?? otherwise;
-  const reasons = await Promise.all(panels.flatMap(({ seats }, at) => seats.flatMap(({ juror, choice, reasoning }) => reasoning
-    ? [(matter.confidential ? Promise.resolve({ note: 'its transcript is encrypted to the parties and jurors' }) : readReason(reasoning.transcript))
-      .then(found => ({ trial, round: at + 1, judge: hex(juror), vote: named(choice, 'cannot tell'), ...found }))] : [])));
-  return [el('div', { class: 'reading' }, facts([['question', matter.question], ['ruling', named(ruling, 'none')]]), reasonSection(reasons))];
-}
+export const publicReasons = (trial, { matter, panels }) => Promise.all(panels.flatMap(({ seats }, at) => seats.flatMap(({ juror, choice, reasoning }) => reasoning
+  ? [(matter.confidential ? Promise.resolve({ note: 'its transcript is encrypted to the parties and jurors' }) : readReason(reasoning.transcript))
+    .then(found => ({ trial, round: at + 1, judge: hex(juror), vote: matter.rulings[choice - 1]?.text ?? 'cannot tell', ...found }))] : [])));

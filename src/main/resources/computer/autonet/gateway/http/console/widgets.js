@@ -13,7 +13,7 @@ import { el } from './view.js';
  * @property {Content[]} body
  * @property {string} [process] whose new entries show the page again
  * @property {number} [entries] of that process so far
- * @property {number} [refreshMillis] after which the page is shown again in any case
+ * @property {number} [refreshMillis] after which the page is shown again, if that is sooner than usual
  */
 
 /**
@@ -29,6 +29,7 @@ import { el } from './view.js';
  * @property {string} model
  * @property {string} reward
  * @property {string} escrow
+ * @property {string} paid only in a list
  * @property {string} updatePay
  * @property {string} solverStake
  * @property {boolean} open
