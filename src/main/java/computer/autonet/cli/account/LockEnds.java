@@ -1,8 +1,8 @@
 package computer.autonet.cli.account;
 
-import computer.autonet.base.ProcessId;
 import computer.autonet.base.Durations;
 import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.client.market.ProviderStanding;
@@ -44,7 +44,8 @@ record LockEnds(Session session, Hash owner) {
         }
         String held = "lock " + number + " is held by " + lock.holder().brief() + " as " + lock.purpose();
         if (lock.untilMillis() == Long.MAX_VALUE) {
-            Optional<ProviderStanding> standing = ProviderStanding.isStake(lock) ? standing(lock.holder()) : Optional.empty();
+            Optional<ProviderStanding> standing =
+                    ProviderStanding.isStake(lock) ? standing(lock.holder()) : Optional.empty();
             return stillLocked(
                     held + ", and returns by itself "
                             + standing.map(found -> found.whenReturned(nowMillis()))

@@ -93,6 +93,9 @@ class FileInferenceTest {
                         "batch.jsonl",
                         requests.replace("x".repeat(5_000), "x").repeat(2)))
                 .hasMessageContainingAll("INPUT_INVALID", "line 3: the custom_id", "also in line 1");
+        assertThat(json(lines.get(1)).at("/response/body/model").asText())
+                .as("BATCH-09: not the line's own")
+                .matches("[0-9a-f]{64}");
         assertThat(json(lines.get(1)).at("/response/body/choices/1/message/content"))
                 .isEqualTo(expected);
     }

@@ -238,7 +238,7 @@ function attempts(entries) {
     else if (name === 'RoundSettled') {
       found.find(({ summary }) => summary.model && summary.round === body.round)?.moved.push(
         ...byMember(body.earnings).map(({ member, amount, count }) => [named(member), atn(amount),
-          checked ? `paid after the checks, for ${count === 1 ? 'one training or check' : `${count} trainings and checks`}` : 'paid after the challenge window']));
+          checked ? `paid after the checks${count > 1 ? `: ${count} payments, including those for checking others` : ''}` : 'paid after the challenge window']));
     } else if (name === 'AttemptEnded') {
       const { summary, earnings } = body;
       const paid = earnings.map(({ member, amount }) => [named(member), atn(amount),
