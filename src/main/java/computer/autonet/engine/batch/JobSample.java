@@ -15,6 +15,12 @@ public final class JobSample {
     /** A job waits for more than {@link RowSampler#LEAST} rows of a provider only until all its checks have taken this long. */
     public static final long GRACE_MILLIS = 20_000;
 
+    /**
+     * The exponent by which a sample runs ahead of its job. For a tenth more checks, nearly every row is drawn as soon as it is
+     * answered, and so in time for a challenge.
+     */
+    private static final double LEAD = 0.9;
+
     private final Hash secret;
     private final boolean grows;
     private final Map<Hash, RowSampler> samplers = new LinkedHashMap<>();
@@ -39,12 +45,12 @@ public final class JobSample {
 
     /** The rows that must be recomputed once this share of the job is answered. */
     SortedMap<Long, BitSet> required(double progress) {
-        return fill(RowSampler.LEAST * progress, Integer.MAX_VALUE);
+        return fill(RowSampler.LEAST * Math.pow(progress, LEAD), Integer.MAX_VALUE);
     }
 
     /** About {@code rows} further ones for a buyer that has time, and at least one of each provider that lacks any. */
     SortedMap<Long, BitSet> further(double progress, int rows) {
-        return fill(RowSampler.FULL * progress, Math.max(1, rows / Math.max(1, samplers.size())));
+        return fill(RowSampler.FULL * Math.pow(progress, LEAD), Math.max(1, rows / Math.max(1, samplers.size())));
     }
 
     private SortedMap<Long, BitSet> fill(double size, int limit) {

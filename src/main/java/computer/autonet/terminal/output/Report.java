@@ -4,6 +4,7 @@ import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -72,6 +73,14 @@ public final class Report {
     public Report withCode(String name, Optional<? extends Enum<?>> code) {
         code.ifPresent(c -> jsonOnly.put(name, c.toString()));
         return this;
+    }
+
+    /** Without a value, JSON has null and text has no line. */
+    public Report withNullable(String name, Optional<?> value) {
+        if (value.isEmpty()) {
+            jsonOnly.put(name, NullNode.getInstance());
+        }
+        return with(name, value);
     }
 
     public Report with(String name, List<Report> rows) {

@@ -424,12 +424,12 @@ class PieceBuyerTest {
             return Pieces.Row.of(row);
         });
         assertThatThrownBy(() -> buy(numbers(4_000), Amount.ofTokens(2_000))).hasMessageContaining("2000 of 4000");
-        assertThat(bound().sampled()).isBetween(150L, 190L);
+        assertThat(bound().sampled()).isBetween(150L, 200L);
 
         buy(numbers(4_000), AMPLE);
 
         assertThat(bound().sampled()).isGreaterThanOrEqualTo(300);
-        assertThat(recomputed).doesNotHaveDuplicates().hasSizeLessThan(350);
+        assertThat(recomputed).doesNotHaveDuplicates().hasSizeLessThan(400);
     }
 
     @Test

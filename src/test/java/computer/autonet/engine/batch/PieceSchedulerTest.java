@@ -26,7 +26,7 @@ class PieceSchedulerTest {
         assertThat(LOCAL_MILLIS / job.run()).isGreaterThan(0.85 * providers);
         assertThat(job.paidRows()).isEqualTo(ROWS);
         assertThat(job.checkedRows)
-                .isBetween(2L * providers * RowSampler.LEAST, 12L * providers * RowSampler.FULL / 10);
+                .isBetween(2L * providers * RowSampler.LEAST, 13L * providers * RowSampler.FULL / 10);
         assertThat(job.sellers).allMatch(seller -> seller.largestPiece * SimulatedJob.ROW_MILLIS < 12_000);
     }
 
@@ -141,7 +141,7 @@ class PieceSchedulerTest {
             job.sellers.get(0).slowness = 0.001;
             job.share = checked * BatchPolicy.DEFAULT_CHECK;
             millis[checked] = job.run();
-            assertThat(job.checkedRows).isBetween(checked * 300L, 350L);
+            assertThat(job.checkedRows).isBetween(checked * 300L, 400L);
         }
 
         assertThat(millis[1]).isLessThan(millis[0] + 1_000);

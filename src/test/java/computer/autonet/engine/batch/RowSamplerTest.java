@@ -20,7 +20,7 @@ class RowSamplerTest {
     @ParameterizedTest
     @ValueSource(ints = {20, 200, 20_000})
     void batch05AJobOfAnySizeChecksAboutTheSameNumberOfRows(int pieces) {
-        assertThat(BuyerSample.draws(pieces, 100, pieces)).hasSizeBetween(RowSampler.FULL, 340);
+        assertThat(BuyerSample.draws(pieces, 100, pieces)).hasSizeBetween(RowSampler.FULL, 390);
     }
 
     @Test
@@ -30,10 +30,10 @@ class RowSamplerTest {
             BuyerSample.draws(100, 50, seed).forEach(draw -> drawn[draw.piece() / 10]++);
         }
 
-        assertThat(IntStream.of(drawn)).allMatch(count -> count > 0.97 * SEEDS * 30 && count < 1.25 * SEEDS * 30);
+        assertThat(IntStream.of(drawn)).allMatch(count -> count > 0.95 * SEEDS * 30 && count < 1.8 * SEEDS * 30);
     }
 
-    /** A conviction needs a draw within the challenge window, which is a third of this job. */
+    /** A conviction needs a draw within the challenge window, which is a hundredth of this job. */
     @ParameterizedTest
     @EnumSource(BuyerSample.Cheat.class)
     void batch05AProviderThatFalsifiesOneRowInAHundredIsFoundInTimeInNineJobsOfTen(BuyerSample.Cheat cheat) {
@@ -44,7 +44,7 @@ class RowSamplerTest {
                     return BuyerSample.draws(pieces, BuyerSample.Cheat.ROWS, seed).stream()
                             .filter(draw -> falsified.get(draw.piece() * BuyerSample.Cheat.ROWS + draw.row()))
                             .findFirst()
-                            .filter(draw -> draw.answered() - draw.piece() <= pieces / 3)
+                            .filter(draw -> draw.answered() - draw.piece() <= pieces / 100)
                             .isPresent();
                 })
                 .count();
