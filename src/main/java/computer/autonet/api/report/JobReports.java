@@ -85,7 +85,7 @@ public final class JobReports {
                 .with("repeated", purchase.repeated())
                 .with("checked", purchase.checked())
                 .with("checked rows", purchase.checkedRows())
-                .with("max false share", purchase.maxFalseShare().map(JobReports::decimal))
+                .withNullable("max false share", purchase.maxFalseShare().map(JobReports::decimal))
                 .with("assurance", purchase.assurance())
                 .with(
                         "providers",
@@ -134,7 +134,7 @@ public final class JobReports {
                 .with("download seconds", compared.downloadSeconds())
                 .withCost("cost", compared.cost())
                 .with("checked rows", compared.checkedRows())
-                .with("max false share", compared.maxFalseShare().map(JobReports::decimal))
+                .withNullable("max false share", compared.maxFalseShare().map(JobReports::decimal))
                 .with("sooner", compared.localIsSooner() ? "local" : "network")
                 .with(
                         "advice",

@@ -102,8 +102,11 @@ public final class LocalPieces implements AutoCloseable {
                     List<Pieces.Row> claim = claims.subList(i, i + 1);
                     Expected one = claims.size() == 1 ? all : expected(inputs.subList(i, i + 1), claim, cancelled);
                     if (!one.results.equals(claim)) {
+                        // A request in another format is signed as one row.
+                        boolean framed = Pieces.isPiece(
+                                format.request(List.of(inputs.get(i).input())));
                         return Optional.of(new Fault(
-                                OptionalInt.of(indexes.get(i)),
+                                OptionalInt.of(framed ? indexes.get(i) : 0),
                                 one.invalid
                                         .map(e -> "the request had to be declined (" + e.getMessage() + ")")
                                         .orElse("the model gives another answer")));

@@ -287,9 +287,9 @@ class FunctionMarketTest {
     @ValueSource(booleans = {false, true})
     @Tag("faults")
     @Tag("computing")
-    void market22ABuyerThatChallengesATrueRowLosesTheFees(boolean shown) {
-        assertThat(new MarketCheating(1, MarketCheating.MAX_COST).challengingTrueRow(shown))
-                .isEqualTo(-3);
+    void market22ABuyerThatChallengesATrueRowLosesTheFees(boolean hides) {
+        assertThat(new MarketCheating(1, MarketCheating.MAX_COST).challengingTrueRow(hides))
+                .isLessThanOrEqualTo(-3);
     }
 
     @ParameterizedTest

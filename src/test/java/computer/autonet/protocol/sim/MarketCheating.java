@@ -134,19 +134,19 @@ record MarketCheating(long seed, Amount pieceCost, Amount maxPiece) {
         return sim.provider(CHEAP).history().convicted() == 1;
     }
 
-    /** A buyer challenges a true row, and shows it to the jurors or not. */
-    double challengingTrueRow(boolean shown) {
+    /** A buyer challenges a true row, at first without showing it to the jurors if it {@code hides} it. */
+    double challengingTrueRow(boolean hides) {
         var sim = SimulatedMarket.ofFunction(seed);
         RequestOutcome.Answered good = buy(sim, open(sim, TEXTS), 1, ROWS).get(0);
-        if (shown) {
-            challenge(sim, good, 0);
-        } else {
+        if (hides) {
             MarketCommand.ChallengeAnswer opening = good.challenge();
             sim.file(
                     BUYER,
                     new MarketCommand.ChallengeAnswer(
                             opening.request(), opening.answerSlot(), Bytes.EMPTY, 1, Optional.empty()));
+            sim.judge(TEXTS);
         }
+        challenge(sim, good, 0);
         BigDecimal gain = end(sim, BUYER).add(cost(1));
         assertThat(sim.profit(CHEAP)).as("the honest provider's pay").isEqualByComparingTo(pay(1));
         return gain.doubleValue();
