@@ -4,7 +4,9 @@ import computer.autonet.base.Bytes;
 import computer.autonet.port.market.Pieces;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * The format of {@link Pieces}. A successful row's result is its output, unchanged.
@@ -26,7 +28,18 @@ public record FramedPieces(PieceFormat.Sizes sizes, PieceFormat.Unit unit, Predi
 
     @Override
     public Optional<List<Pieces.Row>> results(Bytes answer, int rows) {
-        return Pieces.results(answer, rows)
-                .filter(all -> all.stream().allMatch(row -> row.failed() || wellFormed.test(row.bytes())));
+        return Pieces.results(answer, rows).filter(all -> firstMalformed(all).isEmpty());
+    }
+
+    @Override
+    public OptionalInt malformedRow(Bytes answer, int rows) {
+        return firstMalformed(Pieces.results(answer, rows).orElse(List.of()));
+    }
+
+    private OptionalInt firstMalformed(List<Pieces.Row> results) {
+        return IntStream.range(0, results.size())
+                .filter(row -> !results.get(row).failed()
+                        && !wellFormed.test(results.get(row).bytes()))
+                .findFirst();
     }
 }

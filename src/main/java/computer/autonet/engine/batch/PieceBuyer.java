@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -250,7 +249,9 @@ public final class PieceBuyer {
                     answer.request(),
                     code,
                     new LocalPieces.Fault(
-                            OptionalInt.empty(), readable ? "the answer is malformed" : "the answer cannot be read"));
+                            job.format.malformedRow(
+                                    answer.output(), (int) piece.rows().size()),
+                            readable ? "the answer is malformed" : "the answer cannot be read"));
         }
         BatchJournal.Bought bought = journal.addBought(saltHash.orElseThrow(), answer, results.orElse(List.of()));
         activeMillis = now();

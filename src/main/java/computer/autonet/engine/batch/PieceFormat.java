@@ -4,6 +4,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.port.market.Pieces;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Packs rows into one request, called a piece, and unpacks its answer. A row's result must not depend on its piece. Thread-safe. */
 public interface PieceFormat {
@@ -37,4 +38,9 @@ public interface PieceFormat {
 
     /** One result for each row; empty if the answer is malformed. */
     Optional<List<Pieces.Row>> results(Bytes answer, int rows);
+
+    /** The first row that makes an answer malformed, if its frame is sound. Jurors can then judge that row alone. */
+    default OptionalInt malformedRow(Bytes answer, int rows) {
+        return OptionalInt.empty();
+    }
 }

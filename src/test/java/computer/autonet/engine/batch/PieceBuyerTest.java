@@ -443,6 +443,17 @@ class PieceBuyerTest {
     }
 
     @Test
+    void batch06AMalformedRowInASoundFrameIsChallengedAsThatRow() throws IOException {
+        format =
+                new FramedPieces(format(10, PieceFormat.Unit.ROW).sizes(), PieceFormat.Unit.ROW, row -> !row.isEmpty());
+        providers.put(
+                SECOND, mapping(row -> Pieces.Row.of(Pieces.Row.of(row).text().endsWith("7") ? Bytes.EMPTY : row)));
+
+        assertThat(buy(numbers(20), AMPLE)).isEqualTo(numbers(20));
+        assertThat(market.challengedRows).containsExactly(OptionalInt.of(7));
+    }
+
+    @Test
     void market22ARowThatCostsAQuarterOfASlashIsAlwaysRecomputed() throws IOException {
         format = format(10, PieceFormat.Unit.TOKEN);
         rowUnits = 100;

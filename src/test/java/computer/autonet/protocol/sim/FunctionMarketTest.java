@@ -50,6 +50,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.LongStream;
@@ -58,7 +59,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Markets for functions, and payloads in blobs, on virtual time. */
@@ -293,10 +293,21 @@ class FunctionMarketTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SCATTERED_ROWS", "WHOLE_PIECES", "ONE_ROW_OF_EVERY_PIECE"})
+    @ValueSource(longs = {2, 3})
     @Tag("faults")
     @Tag("computing")
-    void batch05AProviderThatFalsifiesOneRowInAHundredIsConvictedInNineJobsOfTen(BuyerSample.Cheat cheat) {
+    void market22TheSearchOfTheGainsCampaignFindsNoProfit(long seed) {
+        String found = GainsSoak.searchMarket(seed, new SplittableRandom(seed));
+        System.out.println(found);
+
+        assertThat(found).as("the best gain by falsifying").startsWith("-");
+    }
+
+    @Test
+    @Tag("faults")
+    @Tag("computing")
+    void batch05AProviderThatFalsifiesOneRowInAHundredIsConvictedInNineJobsOfTen() {
+        var cheat = BuyerSample.Cheat.SCATTERED_ROWS;
         int jobs = 30;
         long convicted = LongStream.rangeClosed(1, jobs)
                 .filter(seed -> new MarketCheating(seed, Amount.ofTokens(1)).convicts(cheat))

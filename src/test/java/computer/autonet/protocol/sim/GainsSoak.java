@@ -84,7 +84,7 @@ class GainsSoak {
     }
 
     /** A provider changes the pieces that it falsifies, wholly or in their dearest rows, while that pays better. A buyer makes false challenges. */
-    private static String searchMarket(long seed, SplittableRandom random) {
+    static String searchMarket(long seed, SplittableRandom random) {
         var market = new MarketCheating(seed, MarketCheating.MAX_COST.share(random.nextInt(50, 101), 100));
         int minTokens = List.of(1, 300, 560).get((int) (seed % 3));
         Set<Integer> best = Set.of();
