@@ -74,12 +74,22 @@ public final class ComputingJuror {
 
     /** Registers an encryption key if this juror has none. Private evidence needs one, so a drawn juror does this at the latest. */
     public void registerKey() {
-        if (!registered) {
+        if (registered) {
+            return;
+        }
+        try {
             ProcessId account =
                     await(client.network()).owned(Kind.ACCOUNT, key.identity().address());
             await(Readers.missing(verifying, key))
                     .ifPresent(registration -> await(client.submit(key, account, registration)));
             registered = true;
+        } catch (CompletionException e) {
+            if (Verification.failed(e)) {
+                throw e;
+            }
+            // Without a key it can still abstain, which keeps its bond.
+            log.accept("no encryption key for private evidence is registered: "
+                    + Causes.of(e).getMessage());
         }
     }
 
@@ -108,7 +118,7 @@ public final class ComputingJuror {
     private boolean attend(Docket docket, boolean mayCompute) {
         TrialState.Opened trial =
                 await(client.state(docket.trial(), TrialState.Opened.class)).orElseThrow();
-        if (docket.confidential() && docket.challenge().isPresent()) {
+        if (docket.confidential() && docket.challenge().isPresent() && trial.stage() == TrialState.Stage.SEALING) {
             registerKey();
         }
         Optional<JurySeat> seat =

@@ -159,7 +159,9 @@ final class AutoJury implements AutoCloseable {
                 if (seated || renews) {
                     juror.turn();
                 }
-                juror.registerKey();
+                if (!seated) {
+                    juror.registerKey();
+                }
             }
             sitting |= seated;
         }
