@@ -78,6 +78,9 @@ public final class AnswerChallenges implements AutoCloseable {
                 new ChallengeFiler(market.client(), key).file(market.terms().court(), market.id(), challenge);
         if (confidential) {
             follow(filed.trial());
+        } else if (!opening.salt().isEmpty()) {
+            log.accept("the challenge has made request " + opening.request()
+                    + " and its answer public, because private ones need rules version 7");
         }
         return filed;
     }

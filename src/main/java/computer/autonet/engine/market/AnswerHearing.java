@@ -16,12 +16,18 @@ import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.market.MarketRequest;
 import computer.autonet.protocol.market.RequestSecret;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Judges one row of an answer, or all of it. Evidence counts only if it matches the log, so jurors that have any agree. */
 record AnswerHearing(LoggedAnswer answer, PublishedModels models, BooleanSupplier late) {
+    /** Enough rows for a CPU's full speed. */
+    private static final int MAX_GROUP = 32;
+
     /** MARKET-35: reads no payload, and computes only this row, counted from 0. */
     Examination judgeRow(int row, List<Bytes> evidence) {
         Hash subject = answer.subject();
@@ -59,8 +65,10 @@ record AnswerHearing(LoggedAnswer answer, PublishedModels models, BooleanSupplie
         if (input.isEmpty() || output.isEmpty()) {
             return verdict(Optional.of("the request or its answer does not decrypt"));
         }
-        return verdict(secret.flatMap(known -> inspect(known, input.get(), output.get()))
-                .or(() -> recompute(input.get(), output.get(), true)));
+        return verdict(
+                secret.isPresent()
+                        ? inspect(secret.get(), input.get(), output.get())
+                        : recompute(input.get(), output.get(), true));
     }
 
     private Optional<String> inspect(RequestSecret secret, Bytes input, Bytes output) {
@@ -68,14 +76,31 @@ record AnswerHearing(LoggedAnswer answer, PublishedModels models, BooleanSupplie
         if (answer.rows().isPresent() && !answer.rows().get().equals(AnswerRows.root(AnswerRows.tree(leaves)))) {
             return Optional.of("the answer does not match its root");
         }
-        if (!Pieces.isPiece(input)) {
-            return Optional.empty();
-        }
-        if (!leaves.get(0).inPiece()) {
+        if (Pieces.isPiece(input) && !leaves.get(0).inPiece()) {
             return Optional.of("the piece or its answer is malformed");
         }
+        if (!Pieces.isPiece(input) || !sellsModel()) {
+            return recompute(input, output, true);
+        }
         return overcharge(AnswerUnits.count(leaves.stream().map(RowLeaf::result).toList()))
-                .filter(fault -> sellsModel());
+                .or(() -> answer.rows().isPresent() ? findFalseRow(leaves) : recompute(input, output, true));
+    }
+
+    /** In growing groups of a secret order, or a provider could escape with a false piece that takes a juror too long. */
+    private Optional<String> findFalseRow(List<RowLeaf> leaves) {
+        List<RowLeaf> order = new ArrayList<>(leaves);
+        Collections.shuffle(order, new SecureRandom());
+        Optional<String> fault = Optional.empty();
+        int from = 0;
+        while (fault.isEmpty() && from < order.size()) {
+            List<RowLeaf> group = order.subList(from, Math.min(order.size(), from + Math.min(from + 1, MAX_GROUP)));
+            fault = recompute(
+                    Pieces.request(group.stream().map(RowLeaf::input).toList()),
+                    Pieces.answer(group.stream().map(RowLeaf::result).toList()),
+                    false);
+            from += group.size();
+        }
+        return fault;
     }
 
     private boolean sellsModel() {

@@ -41,6 +41,7 @@ import computer.autonet.protocol.market.RowRoot;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -256,6 +257,28 @@ class RowChallengeTest {
         }
         sim.judge(jurorsModel);
         assertThat(verdicts(sim)).containsExactly(ChallengeOutcome.FALSE);
+    }
+
+    @Test
+    @Tag("faults")
+    @Tag("computing")
+    void market36JurorsStopAtTheFirstFalseRowOfAWholePieceAndComputeAllOfATrueOne() {
+        var sim = SimulatedMarket.ofFunction(8);
+        registerJurors(sim);
+        Bytes junk = Pieces.answer(Collections.nCopies(ROWS, Pieces.Row.of(Bytes.EMPTY)));
+        var models = new ArrayList<MarketModel>(
+                List.of(hashing(-1), (request, units, late) -> new MarketModel.Output(junk, ROWS)));
+        sim.serve(CHEAP, PRICE, (request, units, late) -> models.remove(0).answer(request, units, late));
+        MarketBuyer buyer = sim.buyer("1");
+        for (int rowsPerJuror : List.of(ROWS, 1)) {
+            computed.clear();
+            try (var challenges = challenges(sim)) {
+                challenges.file(((RequestOutcome.Answered) buy(sim, buyer)).challenge(), OptionalInt.empty());
+            }
+            sim.judge(jurorsModel);
+            assertThat(computed).hasSize(3 * rowsPerJuror);
+        }
+        assertThat(verdicts(sim)).containsExactly(ChallengeOutcome.STANDS, ChallengeOutcome.FALSE);
     }
 
     /** Challenges the first row, and discloses nothing. */
