@@ -111,5 +111,6 @@ export function purchaseSection({ purchases, complete }, tabs) {
       known.limit < MAX_ENTRIES ? el('button', { onclick: widen }, 'Include earlier entries') : undefined),
     el('p', { class: 'soft' }, 'A purchase is one budget: usually one run of a job. Its rows include any that were bought twice, and its cost is before refunds by the court.'),
     el('p', {}, 'A buyer checks a secret sample of rows on its own machine, so the network sees only a check that ends in a challenge. ',
-      el('code', {}, 'autonet infer'), ' records the checks and receipts beside its output, in ', el('code', {}, 'OUT.receipts'), '.'));
+      'The report of ', el('code', {}, 'autonet infer'), ' records how many rows it checked, and what that shows. The receipts beside its output, in ',
+      el('code', {}, 'OUT.receipts'), ', let anybody check a row later.'));
 }
