@@ -80,6 +80,8 @@ class GuidesTest {
                 .hasSize(1
                         + Files.readAllLines(Path.of("examples/questions.txt")).size());
         assertThat(terminal.stopService()).contains("serving");
+        // BuyingServerNetworkTest runs such a server, with a real model.
+        assertThat(page.commands()).startsWith("./autonet serve ");
         page.assertFinished();
     }
 

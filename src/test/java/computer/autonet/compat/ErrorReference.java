@@ -71,6 +71,7 @@ final class ErrorReference {
             TRAPPED: A program stopped with a WebAssembly trap.
             UNCONSTITUTIONAL: The command breaks a principle of the constitution, which the message quotes.
             invalid_json: The request's body is not valid JSON.
+            answer_invalid: A provider's paid answer is malformed.
             no_provider: The market gave no answer; the message has its reason.
             """.lines().map(line -> line.split(": ", 2)).collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
 
@@ -93,7 +94,7 @@ final class ErrorReference {
             new Area("gateway", "gateway/"),
             new Area("demo", "app/demo/"),
             new Area("bench", "app/bench/"),
-            new Area("serve", "serve/|proxy/|language/"),
+            new Area("serve", "serve/|buying/|proxy/|language/"),
             new Area("agents", "mcp/|agent/"),
             new Area("batch jobs", "batch/"),
             new Area("market", "market/|inference/"),

@@ -87,7 +87,8 @@ final class MarketStories {
                 .threaded()
                 .risking(Risk.RECEIPT, "", ACKNOWLEDGEMENT)
                 .aside()
-                .step("serve --market", served(MarketStories::serve))
+                .step("serve --market, ServerTabs", served(MarketStories::serve))
+                .risking(Risk.RECEIPT, "", ACKNOWLEDGEMENT)
                 .aside()
                 .step(
                         "infer --request",
@@ -118,6 +119,8 @@ final class MarketStories {
                 Stream.of(
                                 "--market=#market",
                                 "--budget=1",
+                                "--check=0",
+                                "--journal=~/journal",
                                 "--as=alice",
                                 "--keystore=~/keys.p12",
                                 "--password-file=~/password")

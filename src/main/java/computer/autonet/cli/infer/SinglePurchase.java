@@ -22,6 +22,7 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.service.batch.BatchOrder;
 import computer.autonet.service.batch.BatchPurchase;
 import computer.autonet.service.batch.BuyerTabs;
@@ -53,12 +54,10 @@ record SinglePurchase(BatchPurchase purchase, JobModel model, OutputOptions outp
         Optional<Amount> limit = Stream.concat(
                         order.budget().map(budget -> budget.share(1, units)).stream(), order.maxPrice().stream())
                 .min(Comparator.naturalOrder());
-        var buyer = new MarketBuyer(
-                market,
-                order.payer().key(),
-                new BuyerTabs(purchase.session(), market, order, output::progress)
-                        .reuseOrLock()
-                        .tab());
+        var tabs = new BuyerTabs(purchase.session(), market, order, output::progress);
+        tabs.attractProviders(model.function().isPresent() ? SoldFunction.ROUND : model.round());
+        var buyer =
+                new MarketBuyer(market, order.payer().key(), tabs.reuseOrLock().tab());
         try {
             buyer.restrictTo(order.providers());
             PaidAnswer paid = buyer.ask(MarketJson.write(request).toArray(), units, model.round(), limit);

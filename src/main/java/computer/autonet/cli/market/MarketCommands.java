@@ -80,7 +80,7 @@ public final class MarketCommands implements Runnable {
         return new MarketClient(session.client(), session.process(MarketRules.KIND, id));
     }
 
-    static long share(String flag, String text) {
+    public static long share(String flag, String text) {
         try {
             long share = Unit.SHARE.parseUnambiguous(text);
             if (share < 0 || share > Law.WHOLE) {

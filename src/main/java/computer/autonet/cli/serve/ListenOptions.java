@@ -30,9 +30,6 @@ final class ListenOptions {
     /** A language model computes these as one batch. */
     private static final int LOCAL_PARALLEL = 8;
 
-    /** More could exceed a provider's capacity, and would then be refused instead of queued. */
-    private static final int MARKET_PARALLEL = 2;
-
     private static final int MAX_PARALLEL = 64;
 
     @Spec(Spec.Target.MIXEE)
@@ -57,8 +54,8 @@ final class ListenOptions {
     @Option(
             names = "--parallel",
             paramLabel = "N",
-            description = "Requests computed at once (default: " + LOCAL_PARALLEL + "; " + MARKET_PARALLEL
-                    + " with --market, and " + MAX_PARALLEL + " on a GPU).")
+            description = "Requests computed at once (default: " + LOCAL_PARALLEL + "; " + MAX_PARALLEL
+                    + " on a GPU or with --budget).")
     @Nullable
     Integer parallel;
 
@@ -70,9 +67,8 @@ final class ListenOptions {
 
     /** Checks the flags and the port before the models are loaded, which may take minutes. */
     ModelServer start(Supplier<List<ServedModel>> models, boolean onDevice) {
-        boolean onMarket = new GivenFlags(command).has("--market");
-        int running = Objects.requireNonNullElse(
-                parallel, onMarket ? MARKET_PARALLEL : onDevice ? MAX_PARALLEL : LOCAL_PARALLEL);
+        boolean buys = new GivenFlags(command).has("--budget");
+        int running = Objects.requireNonNullElse(parallel, buys || onDevice ? MAX_PARALLEL : LOCAL_PARALLEL);
         requireRange("--port", port, 0, 65_535);
         requireRange("--parallel", running, 1, MAX_PARALLEL);
         requireRange("--queue", queue, 1, 1_000);

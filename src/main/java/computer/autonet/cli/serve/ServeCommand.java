@@ -6,6 +6,7 @@ import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.Quantization;
+import computer.autonet.service.buying.ServerPurchase;
 import computer.autonet.service.predict.RemoteModel;
 import computer.autonet.service.serve.ModelServer;
 import computer.autonet.service.serve.ServedModel;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -40,7 +42,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "Example: autonet serve model --port 8000",
             "         autonet serve --project HEX",
-            "         autonet serve --market HEX --budget 5 --as alice"
+            "         autonet serve OWNER/NAME --budget 5 --alias gpt-4o-mini"
         })
 public final class ServeCommand implements Callable<Integer>, LocalByDefault {
     private static final int MAX_THREADS = 64;
@@ -84,6 +86,13 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
     String name;
 
     @Option(
+            names = "--alias",
+            paramLabel = "NAME[=MODEL]",
+            description =
+                    "Also answer requests for this name; with several models, say which. Answers name the true model.")
+    List<String> aliases = new ArrayList<>();
+
+    @Option(
             names = "--ignore-optional-tools",
             description = "Let a model without tool calls answer chats that offer tools, as Open WebUI's do.")
     boolean ignoreOptionalTools;
@@ -113,8 +122,13 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
 
     @Override
     public Integer call() {
+        // The budget is locked before the server listens.
+        var stop = new AtomicReference<Runnable>(market::close);
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> Objects.requireNonNull(stop.get()).run(), "autonet-stopping"));
         ModelServer server = start();
-        Runtime.getRuntime().addShutdownHook(new Thread(server::close, "autonet-stopping"));
+        stop.set(server::close);
         for (ServedModel model : models) {
             output.line(
                     "model      " + model.name() + ": " + String.join(", ", model.endpoints()),
@@ -127,16 +141,17 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
 
     @Override
     public boolean usesNetwork() {
-        return project != null || market.id != null;
+        return project != null || market.buys();
     }
 
     public ModelServer start() {
-        new GivenFlags(output.command)
-                .onlyWith(market.id == null ? "--project" : "--market", "--round")
-                .onlyWith("--market", "--as", "--budget", "--max-price", "--provider");
+        var flags = new GivenFlags(output.command).onlyWith(market.id == null ? "--project" : "--market", "--round");
+        market.requireEffective(flags);
+        if (market.buys()) {
+            flags.onlyWith("a model that runs here", "--engine", "--device");
+        }
         if (market.id != null) {
-            new GivenFlags(output.command)
-                    .onlyWith("MODEL or --project", "--quantize", "--threads", "--engine", "--device");
+            flags.onlyWith("MODEL or --project", "--quantize");
         }
         ListenOptions.requireRange("--threads", threads, 1, MAX_THREADS);
         if (Stream.of(!sources.isEmpty(), project != null, market.id != null)
@@ -154,19 +169,56 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
                     "two models would have the same name",
                     "use folders with different names, and no --name");
         }
+        var known = new ModelAliases(named().stream().map(this::nameOf).toList(), aliases);
         try {
             ModelServer server =
-                    listen.start(this::load, compute.choice().engine().usesDevice());
-            server.afterClose(() -> market.close(output::progress));
+                    listen.start(() -> load(known), compute.choice().engine().usesDevice());
+            server.afterClose(market::close);
             return server;
         } catch (RuntimeException e) {
-            market.close(output::progress);
+            market.close();
             throw e;
         }
     }
 
-    private List<ServedModel> load() {
+    /** The models as the user has named them. */
+    private List<String> named() {
+        return sources.isEmpty() ? List.of(Objects.requireNonNullElse(project, market.id)) : sources;
+    }
+
+    private List<ServedModel> load(ModelAliases known) {
         var texts = new ServedTexts(truncate, alone);
+        if (market.buys()) {
+            buy(texts);
+        } else {
+            loadHere(texts);
+        }
+        models.replaceAll(model -> model.withAliases(known.of(model.name())));
+        if (ignoreOptionalTools) {
+            models.replaceAll(ServedModel::ignoringOptionalTools);
+        }
+        return models;
+    }
+
+    private void buy(ServedTexts texts) {
+        var served = new ServedModels(ModelLoader.cpu(threads), quantization, texts, output::progress);
+        List<ServerPurchase.Wanted> wanted = named().stream()
+                .map(source -> market.wanted(
+                        nameOf(source),
+                        project == null || source.contains(":") ? source : "project:" + source,
+                        round,
+                        served.among(named(), source).quantization()))
+                .toList();
+        models.addAll(market.open(
+                        gateway,
+                        new Pkcs12KeyFiles(),
+                        () -> gateway.open(new GrpcConnector()),
+                        threads,
+                        output::progress)
+                .open(wanted, texts));
+    }
+
+    private void loadHere(ServedTexts texts) {
         EngineChoice engine = compute.exactChoice();
         sources.forEach(source -> ServedModels.requireSupport(engine, source, output::progress));
         var served = new ServedModels(
@@ -177,19 +229,6 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
                 models.add(served.published(nameOf(project), RemoteModel.find(session, project, round)));
             }
         }
-        if (market.id != null) {
-            models.add(market.open(
-                    nameOf(market.id),
-                    round,
-                    texts,
-                    new Pkcs12KeyFiles(),
-                    () -> gateway.open(new GrpcConnector()),
-                    output::progress));
-        }
-        if (ignoreOptionalTools) {
-            models.replaceAll(ServedModel::ignoringOptionalTools);
-        }
-        return models;
     }
 
     private String nameOf(String source) {

@@ -58,7 +58,11 @@ public final class MarketBuyer implements AutoCloseable {
 
     private final MarketClient market;
     private final SigningKey key;
-    private final long tab;
+    private volatile long tab;
+
+    /** A request on the tab before may still be on its way. */
+    private volatile long earlierTab;
+
     private final Hash account;
     private final MarketTerms terms;
     private final boolean blobs;
@@ -88,6 +92,7 @@ public final class MarketBuyer implements AutoCloseable {
         this.market = market;
         this.key = key;
         this.tab = tab;
+        this.earlierTab = tab;
         Observed<MarketState> now = market.observe(0);
         MarketTab open = now.state().tabs().get(tab);
         account = open == null ? key.identity().address() : open.buyer();
@@ -120,6 +125,12 @@ public final class MarketBuyer implements AutoCloseable {
         return tab;
     }
 
+    /** Pays later requests from another tab of the same account. */
+    public void moveTo(long other) {
+        earlierTab = tab;
+        tab = other;
+    }
+
     /** Only these providers get later requests; if empty, any that the market lists (MARKET-17). */
     public void restrictTo(Set<Hash> providers) {
         this.providers = Set.copyOf(providers);
@@ -140,7 +151,8 @@ public final class MarketBuyer implements AutoCloseable {
     }
 
     private void observe(SealedEntry entry, Event event) {
-        if (event instanceof MarketEvent.Asked asked && asked.state().tab() == tab) {
+        if (event instanceof MarketEvent.Asked asked
+                && (asked.state().tab() == tab || asked.state().tab() == earlierTab)) {
             pending.put(asked.request(), new Asked(entry, asked.state()));
         }
         if (event instanceof MarketEvent.Offered || event instanceof MarketEvent.Missed) {
@@ -329,13 +341,14 @@ public final class MarketBuyer implements AutoCloseable {
                     random.nextBytes(entropy);
                     HybridKey.Encapsulated envelope =
                             HybridKey.encapsulate(providerKey, entropy).orElseThrow();
-                    RequestSecret secret = RequestSecret.of(envelope.secret(), tab);
+                    long paying = tab;
+                    RequestSecret secret = RequestSecret.of(envelope.secret(), paying);
                     Hash saltHash = secret.salt().hash();
                     Bytes hint = Bytes.of(LoggedRequest.mask(
                             key, market.id(), saltHash, secret.salt().toArray()));
                     return store.apply(secret, secret.seal(RequestSecret.Part.INPUT, input))
                             .thenApply(payload -> new MarketCommand.Ask(
-                                    tab,
+                                    paying,
                                     provider,
                                     offer.round(),
                                     offer.price(),

@@ -212,6 +212,14 @@ public record MarketClient(NetworkClient client, ProcessId id) {
         return bestRound(catalogue, catalogue.offersOf(providers));
     }
 
+    /** The same, or if they offer none, the project's result, which a provider that joins would offer. */
+    public int expectedRound(Set<Hash> providers) {
+        Catalogue catalogue = catalogue();
+        List<Map.Entry<Hash, MarketProvider>> offers = catalogue.offersOf(providers);
+        int result = offers.isEmpty() ? project().servedRound() : 0;
+        return result == 0 ? bestRound(catalogue, offers) : result;
+    }
+
     int bestRound(Catalogue catalogue, List<Map.Entry<Hash, MarketProvider>> offers) {
         IntPredicate offered =
                 round -> offers.stream().anyMatch(row -> row.getValue().offer().round() == round);

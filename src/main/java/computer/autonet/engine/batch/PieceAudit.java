@@ -144,7 +144,7 @@ final class PieceAudit {
         long[] units = units(piece);
         long counted = LongStream.of(units).sum();
         if (piece.units() > counted) {
-            reject(provider, piece.request(), "ANSWER_FALSE", LocalPieces.Fault.charging(piece.units(), counted));
+            reject(provider, piece.request(), "ANSWER_FALSE", RowComputer.Fault.charging(piece.units(), counted));
             return new BitSet();
         }
         double perUnit = deterrent / Math.max(1, piece.units());
@@ -176,7 +176,7 @@ final class PieceAudit {
         Hash provider = piece.sent().provider();
         long units = Math.max(1, job.rows().units(piece.sent().rows()) * rows.cardinality() / piece.size());
         long begun = job.clock().getAsLong();
-        CompletableFuture<Optional<LocalPieces.Fault>> verdict =
+        CompletableFuture<Optional<RowComputer.Fault>> verdict =
                 job.local().check(piece.sent().rows(), rows, () -> journal.answeredRows(piece), piece.units());
         var check = new Check(provider, verdict);
         running.add(check);
@@ -234,7 +234,7 @@ final class PieceAudit {
     }
 
     /** Discards all of a provider's answers, and challenges this one. If that fails, its other checks may find one in time. */
-    void reject(Hash provider, long request, String code, LocalPieces.Fault found) {
+    void reject(Hash provider, long request, String code, RowComputer.Fault found) {
         journal.addBanned(provider, request, found.row());
         sample.forget(provider);
         accused.add(provider);

@@ -248,7 +248,7 @@ public final class PieceBuyer {
                     piece.provider(),
                     answer.request(),
                     code,
-                    new LocalPieces.Fault(
+                    new RowComputer.Fault(
                             job.format.malformedRow(
                                     answer.output(), (int) piece.rows().size()),
                             readable ? "the answer is malformed" : "the answer cannot be read"));

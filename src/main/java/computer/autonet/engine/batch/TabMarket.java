@@ -68,6 +68,11 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
         challenges = new AnswerChallenges(market, key, log);
     }
 
+    /** Pays later pieces from another tab of the same account. */
+    public void moveTo(long tab) {
+        buyer.moveTo(tab);
+    }
+
     @Override
     public MarketTerms terms() {
         return terms;

@@ -7,6 +7,7 @@ import computer.autonet.port.language.GenerationException;
 import computer.autonet.port.language.GenerationException.Reason;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.PromptTokenizer;
+import computer.autonet.port.language.SamplingControls;
 import computer.autonet.port.language.ToolChat;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -39,6 +40,21 @@ sealed class DecoderTokenizer implements PromptTokenizer permits LlamaGenerator 
     @Override
     public boolean hasChatTemplate() {
         return tokenizer.hasTemplate();
+    }
+
+    @Override
+    public double defaultTemperature() {
+        return tokenizer.samplingDefaults().temperature().orElse(1.0);
+    }
+
+    @Override
+    public double defaultTopP() {
+        return tokenizer.samplingDefaults().topP().orElse(1.0);
+    }
+
+    @Override
+    public SamplingControls defaultControls() {
+        return tokenizer.samplingDefaults().controls();
     }
 
     @Override

@@ -7,7 +7,6 @@ import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.LogitAdjustments;
 import computer.autonet.port.language.OutputGrammar;
-import computer.autonet.port.language.SamplingControls;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.language.WholeChoices;
 import java.util.ArrayList;
@@ -70,21 +69,6 @@ final class LlamaGenerator extends DecoderTokenizer implements TextGenerator {
     @Override
     public LlamaGenerator withPrefixCache(String owner) {
         return new LlamaGenerator(batch, tokenizer, endTokens, vocabulary, choices, grammar, Optional.of(owner));
-    }
-
-    @Override
-    public double defaultTemperature() {
-        return tokenizer.samplingDefaults().temperature().orElse(1.0);
-    }
-
-    @Override
-    public double defaultTopP() {
-        return tokenizer.samplingDefaults().topP().orElse(1.0);
-    }
-
-    @Override
-    public SamplingControls defaultControls() {
-        return tokenizer.samplingDefaults().controls();
     }
 
     @Override

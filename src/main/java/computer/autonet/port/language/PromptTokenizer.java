@@ -11,6 +11,17 @@ public interface PromptTokenizer extends AutoCloseable {
 
     boolean hasChatTemplate();
 
+    /** The temperature that the model's makers recommend, or else 1. */
+    double defaultTemperature();
+
+    /** The top-p that the model's makers recommend, or else 1. */
+    double defaultTopP();
+
+    /** The top-k and repetition penalty that the model's makers recommend. */
+    default SamplingControls defaultControls() {
+        return SamplingControls.NONE;
+    }
+
     /** Tokenizes a raw prompt, which may spell out special tokens. */
     int[] encode(String text);
 

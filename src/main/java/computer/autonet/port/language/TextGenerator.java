@@ -11,16 +11,6 @@ import java.util.function.Consumer;
  * computed as one batch (LLAMA-07).
  */
 public interface TextGenerator extends PromptTokenizer {
-    /** The temperature that the model's makers recommend, or else 1. */
-    double defaultTemperature();
-
-    /** The top-p that the model's makers recommend, or else 1. */
-    double defaultTopP();
-
-    /** The top-k and repetition penalty that the model's makers recommend. */
-    default SamplingControls defaultControls() {
-        return SamplingControls.NONE;
-    }
 
     /**
      * Continues a prompt.

@@ -87,7 +87,12 @@ public record BatchOrder(
                 Amount.ZERO, maxPrice, kind, Optional.empty(), check, keepGoing, pieceMillis, work.modelMillis());
     }
 
-    BatchOrder withBudget(Amount amount) {
+    public BatchOrder withConsent(Consent given) {
+        return new BatchOrder(
+                payer, budget, maxPrice, providers, check, market, court, keepGoing, pieceMillis, journals, given);
+    }
+
+    public BatchOrder withBudget(Amount amount) {
         return new BatchOrder(
                 payer,
                 Optional.of(amount),
@@ -102,7 +107,7 @@ public record BatchOrder(
                 consent);
     }
 
-    long share() {
+    public long share() {
         return check.orElse(BatchPolicy.DEFAULT_CHECK);
     }
 }

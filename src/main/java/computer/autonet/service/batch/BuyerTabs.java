@@ -7,13 +7,17 @@ import computer.autonet.client.RefusedException;
 import computer.autonet.client.Risk;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.batch.BatchJournal;
+import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Lock;
+import computer.autonet.protocol.court.NetworkCourt;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTab;
+import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.terminal.CliException;
@@ -22,10 +26,12 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Opens, finds and closes the tabs of one buyer at one market. */
@@ -33,6 +39,10 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
     private static final int REFUND_POLLS = 100;
     private static final long POLL_MILLIS = 100;
     private static final int MAX_NAMED_MARKETS = 5;
+
+    /** The wait for a provider, in piece times. */
+    private static final int PROVIDER_WAITS = 6;
+
     private static final String OWN_TAB = "the tab";
 
     /** A tab, what it can still pay, and whether this command has opened it. */
@@ -68,14 +78,13 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
             awaitBalance(amount.min(available));
         }
         if (journal.locks().isEmpty()) {
-            journal.setLocks(
-                    new BatchJournal.Locks(market.id(), "tab-" + Long.toHexString(new SecureRandom().nextLong())));
+            journal.setLocks(new BatchJournal.Locks(market.id(), newPurpose()));
         }
         return lock(amount, journal.locks().map(BatchJournal.Locks::purpose));
     }
 
     /** A refund reaches the account a moment after its tab is closed. If it does not, the lock reports that. */
-    private void awaitBalance(Amount needed) {
+    public void awaitBalance(Amount needed) {
         for (int i = 0; i < REFUND_POLLS && !account().balance().covers(needed); i++) {
             market.await(CompletableFuture.runAsync(
                     () -> {}, session.client().timer().after(POLL_MILLIS)));
@@ -90,16 +99,82 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
     private Amount closeAll(BatchJournal journal, String name) {
         Set<Long> tabs = new TreeSet<>();
         journal.tab().ifPresent(tab -> tabs.add(tab.number()));
-        journal.locks().ifPresent(own -> {
-            var locks = account().locks();
-            market.state().tabs().forEach((number, tab) -> {
-                var lock = locks.get(tab.lock());
-                if (isOpenForPayer(tab) && lock != null && lock.purpose().equals(own.purpose())) {
-                    tabs.add(number);
-                }
-            });
-        });
+        journal.locks().ifPresent(own -> tabs.addAll(lockedFor(own.purpose())));
         return tabs.stream().map(tab -> close(tab, name)).reduce(Amount.ZERO, Amount::plus);
+    }
+
+    /** Marks the locks of one job or server. */
+    public static String newPurpose() {
+        return "tab-" + Long.toHexString(new SecureRandom().nextLong());
+    }
+
+    /** Closes the tabs whose locks have this purpose, and returns what they had left. */
+    public Amount closeAll(String purpose) {
+        return lockedFor(purpose).stream().map(this::close).reduce(Amount.ZERO, Amount::plus);
+    }
+
+    private List<Long> lockedFor(String purpose) {
+        var locks = account().locks();
+        return market.state().tabs().entrySet().stream()
+                .filter(row -> isOpenForPayer(row.getValue())
+                        && Optional.ofNullable(locks.get(row.getValue().lock()))
+                                .filter(lock -> lock.purpose().equals(purpose))
+                                .isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** What a tab can still pay; nothing if it is closed, or expires too soon. */
+    public Amount available(long tab) {
+        return Optional.ofNullable(SellerPolicy.openTabs(market.state(), session.nowMillis())
+                        .get(tab))
+                .map(MarketTab::available)
+                .orElse(Amount.ZERO);
+    }
+
+    /**
+     * BATCH-04: automatic workers join only for a new tab (SELL-05). So if nobody offers the round at a market that they serve, this
+     * opens or renews the buyer's tab and waits for them. A budget that it has locked in vain returns.
+     */
+    public void attractProviders(int round) {
+        BooleanSupplier offered = () -> market.offers(order.providers()).stream()
+                .anyMatch(row -> row.getValue().offer().round() == round);
+        if (offered.getAsBoolean() || !mayAttract(round)) {
+            return;
+        }
+        Optional<Funds> earlier = open();
+        Amount amount = earlier.map(funds -> close(funds.tab)).orElseGet(() -> budget(order));
+        if (earlier.isPresent()) {
+            awaitBalance(amount);
+        }
+        Funds funds = lock(amount, Optional.empty());
+        progress.accept("waiting for a provider");
+        long end = session.client().timer().millis() + PROVIDER_WAITS * order.pieceMillis();
+        while (!offered.getAsBoolean()) {
+            if (session.client().timer().millis() > end
+                    || Thread.currentThread().isInterrupted()) {
+                if (earlier.isEmpty()) {
+                    Interruptibly.deferring(() -> close(funds.tab));
+                }
+                return;
+            }
+            session.pause(5 * POLL_MILLIS);
+        }
+    }
+
+    private boolean mayAttract(int round) {
+        MarketTerms terms = market.terms();
+        Law law = session.await(session.client().law());
+        return open().map(Funds::available)
+                        .or(order::budget)
+                        .filter(funds -> !funds.isZero())
+                        .isPresent()
+                && (terms.function().isPresent() || market.project().servedRound() == round)
+                && NetworkCourt.of(session.await(session.client().genesis()))
+                        .filter(court -> new SellerPolicy(court, Optional.empty())
+                                .objection(terms, law)
+                                .isEmpty())
+                        .isPresent();
     }
 
     private boolean isOpenForPayer(MarketTab tab) {
@@ -116,7 +191,7 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
                 .state();
     }
 
-    private Funds lock(Amount amount, Optional<String> purpose) {
+    public Funds lock(Amount amount, Optional<String> purpose) {
         BatchOrder.Payer payer = order.payer();
         AccountCommand.Lock usual = MarketCommand.OpenTab.lock(market.id(), amount, agent(), session.nowMillis());
         var lock = new AccountCommand.Lock(
@@ -180,7 +255,7 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
     }
 
     /** Returns what was left; nothing if the tab is closed already. */
-    Amount close(long tab) {
+    public Amount close(long tab) {
         return close(tab, OWN_TAB);
     }
 

@@ -109,7 +109,8 @@ public final class FileReceipts {
         }
     }
 
-    private static Optional<ReceiptModel> describe(JobModel model, BatchPurchase purchase) {
+    /** Empty if the model's rows can have no receipts. */
+    public static Optional<ReceiptModel> describe(JobModel model, BatchPurchase purchase) {
         if (!(model.definition() instanceof ModelManifest manifest) || !model.takesPieces()) {
             return Optional.empty();
         }

@@ -15,6 +15,7 @@ import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketOffer;
@@ -23,6 +24,7 @@ import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.ModelName;
 import computer.autonet.protocol.market.SoldFunction;
+import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.support.UserError;
@@ -35,18 +37,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * Finds or creates the market of a job (BATCH-08).
  *
  * @param units the most that the job buys, which its budget must cover
  */
-record JobMarkets(Session session, BatchOrder order, SoldWork work, long units) {
+public record JobMarkets(Session session, BatchOrder order, SoldWork work, long units) {
     private static final int MAX_TIME_SCALE = 20;
     private static final int PARALLEL_CLAIMS = 8;
     private static final long CLAIM_MILLIS = 60_000;
 
-    JobMarkets(Session session, BatchOrder order, SoldWork work) {
+    public JobMarkets(Session session, BatchOrder order, SoldWork work) {
         this(session, order, work, 0);
     }
 
@@ -87,7 +90,7 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work, long units) 
     }
 
     /** Creates nothing. */
-    Optional<MarketClient> existing() {
+    public Optional<MarketClient> existing() {
         return named().or(() -> {
             var directory = new MarketDirectory(session.client(), court());
             return directory.matching(terms(directory)).stream().findFirst().map(listed -> {
@@ -95,6 +98,24 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work, long units) 
                 return listed.market();
             });
         });
+    }
+
+    /** ACC-25: the network's price for a new process comes out of the budget, and is passed to {@code charged}. */
+    public MarketClient create(Consumer<Amount> charged, Consumer<String> progress) {
+        Amount price = NetworkFee.creationPrice(session.await(session.client().law()));
+        if (price.isZero()) {
+            return create();
+        }
+        Amount budget = BuyerTabs.budget(order);
+        String charge = "the job needs a new market, for which this network charges " + price + " ATN";
+        if (price.covers(budget)) {
+            throw CliException.users(
+                    Code.INSUFFICIENT_FUNDS.name(), charge + ", and --budget is " + budget, "raise --budget");
+        }
+        MarketClient created = create();
+        charged.accept(price);
+        progress.accept("note: " + charge + "; that leaves " + budget.minus(price) + " ATN of the budget");
+        return created;
     }
 
     MarketClient create() {
@@ -145,7 +166,7 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work, long units) 
     }
 
     /** The order's policy at a market. Unless the order chooses its market or providers, it expects workers at the default price. */
-    BatchPolicy policyAt(MarketClient market) {
+    public BatchPolicy policyAt(MarketClient market) {
         BatchPolicy policy = order.policy(work);
         return order.market().isEmpty() && order.providers().isEmpty()
                 ? policy.withUsualPrice(defaultPrice(Optional.of(market)))
@@ -201,7 +222,7 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work, long units) 
      * BATCH-17: uploads those of the function's files that the network lacks. The others are not even read. It first refuses
      * a job that cannot start.
      */
-    void publish() {
+    public void publish() {
         requireStartable();
         LocalFunction local = work.function().orElseThrow();
         List<BlobRef> files = work.published() ? List.of() : local.function().blobs();

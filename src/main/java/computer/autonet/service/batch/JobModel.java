@@ -2,6 +2,7 @@ package computer.autonet.service.batch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Causes;
 import computer.autonet.base.CodedException;
 import computer.autonet.base.Hash;
 import computer.autonet.engine.batch.PieceFormat;
@@ -9,6 +10,8 @@ import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.EncoderUse;
+import computer.autonet.ml.inference.GenerationJson;
+import computer.autonet.ml.inference.MarketGenerator;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.training.EngineChoice;
@@ -39,6 +42,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -192,6 +197,21 @@ public record JobModel(
                 loader.device());
     }
 
+    /** BATCH-05: a buyer that cannot check its answers ends before it pays. */
+    public static void requireLoaded(CompletionStage<?> loading) {
+        try {
+            var unused = Interruptibly.join(loading);
+        } catch (CompletionException failure) {
+            if (!(Causes.of(failure) instanceof CodedException e)) {
+                throw failure;
+            }
+            throw CliException.users(
+                    e.code(),
+                    "answers cannot be checked, because the model does not run here: " + e.problem(),
+                    "buy them unchecked with --check 0%");
+        }
+    }
+
     static void requireHeap(ModelDefinition definition) {
         if (definition instanceof ModelManifest manifest
                 && leastHeap(manifest) > Runtime.getRuntime().maxMemory()) {
@@ -238,7 +258,24 @@ public record JobModel(
                 && model.trained().isEmpty();
     }
 
-    SoldWork work(PieceFormat format) {
+    /** The function of this language model that also answers extended requests (LLAMA-21). */
+    public JobModel extended() {
+        ModelManifest other = GenerationJson.extended((ModelManifest) definition);
+        return new JobModel(
+                other,
+                id,
+                round,
+                function.map(own -> new LocalFunction(
+                        new MarketFunction.Model(other, ((MarketFunction.Model) own.function()).trained()),
+                        own.blobs(),
+                        own.name())),
+                published,
+                takesPieces,
+                preprocessing,
+                () -> MarketGenerator.extended(local.get()));
+    }
+
+    public SoldWork work(PieceFormat format) {
         return new SoldWork(function, published, function.isPresent() ? SoldFunction.ROUND : round, format, local);
     }
 

@@ -137,7 +137,7 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
         if (terms.function().isPresent()) {
             return described(terms.function().get().description(), Quantization.NONE, EncoderUse.OWN_JOB);
         }
-        int round = wanted == 0 ? market.servedRound(purchase.order().providers()) : wanted;
+        int round = wanted == 0 ? market.expectedRound(purchase.order().providers()) : wanted;
         ProjectState.Founded project = session().at(Freshness.FIXED).project(terms.project());
         MarketMembers.requireSame(terms, project);
         if (purchase.order().check().orElse(0) > 0) {

@@ -25,11 +25,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The piece formats of models. A market without blob payloads takes only the JSON of MARKET-12. */
-final class ModelFormats {
+public final class ModelFormats {
     /** A typical embedding, for a model whose width is not known. */
     static final int EMBEDDING_BYTES = 2_048;
 
-    static final int MAX_JSON_BYTES = MarketRules.MAX_PAYLOAD_BYTES - 100;
+    public static final int MAX_JSON_BYTES = MarketRules.MAX_PAYLOAD_BYTES - 100;
 
     /** Sequences that share each pass over a language model's weights. */
     private static final int PROMPT_BATCH = 16;
@@ -41,7 +41,7 @@ final class ModelFormats {
 
     private ModelFormats() {}
 
-    static PieceFormat prompts(boolean pieces) {
+    public static PieceFormat prompts(boolean pieces) {
         return pieces
                 ? new FramedPieces(
                         new PieceFormat.Sizes(
@@ -51,12 +51,12 @@ final class ModelFormats {
                 : new OnePrompt(new PieceFormat.Sizes(1, PROMPT_BATCH, 1, Integer.MAX_VALUE, MAX_JSON_BYTES));
     }
 
-    static PieceFormat embeddings() {
+    public static PieceFormat embeddings() {
         return framed(FIRST_TEXTS, FramedPieces.MAX_EXACT_BYTES, ModelFormats::isEmbedding);
     }
 
     /** The size of a text's result: its number of tokens, and its vector. */
-    static int embeddingBytes(int width) {
+    public static int embeddingBytes(int width) {
         return Integer.BYTES + Float.BYTES * width;
     }
 
@@ -82,7 +82,7 @@ final class ModelFormats {
     }
 
     /** Results are {@link PieceRows#floats} in either format. */
-    static PieceFormat predictions(ModelDefinition model, boolean pieces) {
+    public static PieceFormat predictions(ModelDefinition model, boolean pieces) {
         int capacity = InputBatch.capacity(model.schema().input());
         int first = model instanceof ModelManifest manifest
                 ? (int) Math.min(capacity, 1 + FIRST_PIECE_COST / Math.max(1, manifest.costPerExample()))
@@ -106,7 +106,12 @@ final class ModelFormats {
                 : model.schema().target().probabilities();
     }
 
-    static BatchRow jsonRow(ModelDefinition model, Sample sample) {
+    /** The size of a prediction's result in a piece. */
+    public static int predictionBytes(ModelDefinition model) {
+        return outputs(model) == 0 ? EMBEDDING_BYTES : outputs(model) * Float.BYTES;
+    }
+
+    public static BatchRow jsonRow(ModelDefinition model, Sample sample) {
         return requireLoggable(new BatchRow(
                 MarketJson.write(new SampleJson(model).input(sample)),
                 1,

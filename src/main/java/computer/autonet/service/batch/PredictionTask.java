@@ -73,8 +73,7 @@ final class PredictionTask implements FileTask {
             }
             lines.add(line);
         };
-        int outputs = ModelFormats.outputs(model.definition());
-        int answerBytes = outputs == 0 ? ModelFormats.EMBEDDING_BYTES : outputs * Float.BYTES;
+        int answerBytes = ModelFormats.predictionBytes(model.definition());
         reader.read(
                 request.input().withKeepGoing(request.keepGoing()),
                 InputLines.sink(request.keepGoing(), progress, add),

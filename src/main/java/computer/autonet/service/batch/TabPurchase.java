@@ -1,8 +1,6 @@
 package computer.autonet.service.batch;
 
 import computer.autonet.base.Amount;
-import computer.autonet.base.Causes;
-import computer.autonet.base.CodedException;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.RefusedException;
@@ -20,7 +18,6 @@ import computer.autonet.engine.batch.RowPlan;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.engine.batch.TabMarket;
 import computer.autonet.ml.inference.MarketJson;
-import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.process.Code;
@@ -32,7 +29,6 @@ import computer.autonet.terminal.Session;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /** The part of a run that handles money: it finds the market, locks the budget, buys rows into the journal, and returns the rest. */
@@ -94,27 +90,15 @@ final class TabPurchase {
         }
         markets = markets.forUnits(rows.units(rows.all()));
         BuyerTabs tabs = tabs(findOrCreateMarket());
+        if (!policy.waitsForProviders()) {
+            tabs.attractProviders(work.round());
+        }
         announce(rows, tabs, cache);
         try (var local = new LocalPieces(rows, work.format(), work.local())) {
             if (order.share() > 0 && policy.loadsFirst()) {
-                requireLoaded(local);
+                JobModel.requireLoaded(local.load());
             }
             lockAndBuy(plan, cache, local, tabs);
-        }
-    }
-
-    /** BATCH-05: a job that cannot check its answers ends before it pays. */
-    private static void requireLoaded(LocalPieces local) {
-        try {
-            var unused = Interruptibly.join(local.load());
-        } catch (CompletionException failure) {
-            if (!(Causes.of(failure) instanceof CodedException e)) {
-                throw failure;
-            }
-            throw CliException.users(
-                    e.code(),
-                    "answers cannot be checked, because the model does not run here: " + e.problem(),
-                    "buy them unchecked with --check 0%");
         }
     }
 
@@ -157,22 +141,9 @@ final class TabPurchase {
         return market.get();
     }
 
-    /** ACC-25: the network's price for a new process comes out of the budget. */
     private MarketClient createMarket() {
-        Amount price = NetworkFee.creationPrice(session.await(session.client().law()));
-        if (price.isZero()) {
-            return markets.create();
-        }
-        Amount budget = BuyerTabs.budget(order);
-        String charge = "the job needs a new market, for which this network charges " + price + " ATN";
-        if (price.covers(budget)) {
-            throw CliException.users(
-                    Code.INSUFFICIENT_FUNDS.name(), charge + ", and --budget is " + budget, "raise --budget");
-        }
-        MarketClient created = markets.create();
-        order = order.withBudget(budget.minus(price));
-        progress.accept("note: " + charge + "; that leaves " + budget.minus(price) + " ATN of the budget");
-        return created;
+        return markets.create(
+                price -> order = order.withBudget(BuyerTabs.budget(order).minus(price)), progress);
     }
 
     private void announce(RowSpool rows, BuyerTabs tabs, AnswerCache cache) {

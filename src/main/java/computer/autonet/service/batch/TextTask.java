@@ -15,14 +15,11 @@ import computer.autonet.ml.data.dataset.TextInputs;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.CorpusChat;
 import computer.autonet.ml.inference.GenerationJson;
-import computer.autonet.ml.inference.MarketGenerator;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.PromptTokenizer;
-import computer.autonet.port.market.LocalFunction;
-import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.training.DataFileException;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.service.predict.Predictor;
@@ -99,23 +96,7 @@ final class TextTask implements FileTask {
     /** Plain rows keep the function that every release sells. */
     @Override
     public JobModel answering(JobModel given) {
-        if (!extended) {
-            return given;
-        }
-        ModelManifest other = GenerationJson.extended(manifest);
-        return new JobModel(
-                other,
-                given.id(),
-                given.round(),
-                given.function()
-                        .map(local -> new LocalFunction(
-                                new MarketFunction.Model(other, ((MarketFunction.Model) local.function()).trained()),
-                                local.blobs(),
-                                local.name())),
-                given.published(),
-                given.takesPieces(),
-                given.preprocessing(),
-                () -> MarketGenerator.extended(given.local().get()));
+        return extended ? given.extended() : given;
     }
 
     @Override

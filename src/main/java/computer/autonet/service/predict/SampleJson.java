@@ -46,7 +46,11 @@ public record SampleJson(ModelDefinition model) {
         if (model.schema().target() instanceof ExampleSchema.Regression) {
             return new float[] {MarketJson.toFloat(prediction.path("value"))};
         }
-        JsonNode numbers = prediction.path(model.schema().target().probabilities() > 0 ? "probabilities" : "embedding");
+        return floats(prediction.path(model.schema().target().probabilities() > 0 ? "probabilities" : "embedding"));
+    }
+
+    /** Reads a list of numbers. */
+    public static float[] floats(JsonNode numbers) {
         float[] output = new float[numbers.size()];
         for (int i = 0; i < output.length; i++) {
             output[i] = MarketJson.toFloat(numbers.path(i));

@@ -55,7 +55,8 @@ public final class ApiAccess {
                 ? response
                 : response.addHeader(RawHeader.create("Access-Control-Allow-Origin", "*"))
                         .addHeader(RawHeader.create("Access-Control-Allow-Headers", "Authorization, *"))
-                        .addHeader(RawHeader.create("Access-Control-Expose-Headers", "Retry-After"));
+                        .addHeader(RawHeader.create(
+                                "Access-Control-Expose-Headers", "Retry-After, X-Request-Id, X-Should-Retry"));
     }
 
     private static String header(HttpRequest request, String name) {

@@ -19,6 +19,7 @@ final class ApiError extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final Logger LOG = LoggerFactory.getLogger(ApiError.class);
     private static final int MAX_QUOTED = 100;
+    private static final String QUOTA = "insufficient_quota";
 
     private final int status;
     private final String code;
@@ -74,6 +75,27 @@ final class ApiError extends RuntimeException {
                 400, "context_length_exceeded", parameter, "This model's maximum context length is exceeded: " + cause);
     }
 
+    /** BUY-09: the error for a purchase that has failed with one of Autonet's codes. */
+    static ApiError bought(String code, String problem, String remedy) {
+        String message = problem + "; " + remedy;
+        return switch (code) {
+            case "CONTEXT_EXCEEDED" -> contextExceeded(null, message);
+            case "INPUT_INVALID", "SETTINGS_INVALID", "PROMPT_INVALID" ->
+                new ApiError(400, "invalid_value", null, message);
+            case "INSUFFICIENT_FUNDS" ->
+                new ApiError(
+                        429,
+                        "insufficient_quota",
+                        null,
+                        problem + "; ask for less, or restart the server with a new --budget");
+            case "TOO_LARGE" -> new ApiError(413, "request_too_large", null, message);
+            case "NO_CAPACITY", "FULL" -> new ApiError(429, "rate_limit_exceeded", null, message);
+            case "NO_PROVIDER" -> new ApiError(503, "no_provider", null, message);
+            case "ANSWER_INVALID" -> new ApiError(502, "answer_invalid", null, message);
+            default -> new ApiError(502, "outcome_unknown", null, message);
+        };
+    }
+
     /** Ends the work for a client that has gone. The status is nginx's. */
     static ApiError disconnected() {
         return new ApiError(499, "client_closed_request", null, "the client closed the connection");
@@ -120,8 +142,7 @@ final class ApiError extends RuntimeException {
 
     private String type() {
         return switch (status) {
-            case 402 -> "insufficient_quota";
-            case 429 -> "rate_limit_error";
+            case 429 -> code.equals(QUOTA) ? QUOTA : "rate_limit_error";
             default -> status >= 500 ? "server_error" : "invalid_request_error";
         };
     }
@@ -129,11 +150,14 @@ final class ApiError extends RuntimeException {
     HttpResponse toResponse() {
         HttpResponse response = ApiResponder.json(toJson())
                 .withStatus(StatusCodes.lookup(status).orElse(StatusCodes.BAD_REQUEST));
+        // OpenAI's clients would retry, in vain or at the risk of paying twice.
+        if (status == 502 || code.equals(QUOTA)) {
+            return response.addHeader(RawHeader.create("X-Should-Retry", "false"));
+        }
         return switch (status) {
             case 401 -> response.addHeader(RawHeader.create("WWW-Authenticate", "Bearer"));
             case 429, 503 -> response.addHeader(RawHeader.create("Retry-After", "1"));
-            // OpenAI's clients would retry, and might pay twice.
-            case 502 -> response.addHeader(RawHeader.create("X-Should-Retry", "false"));
+
             default -> response;
         };
     }

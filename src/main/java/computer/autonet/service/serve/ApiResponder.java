@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -22,6 +23,8 @@ final class ApiResponder implements ResponseSink {
     private final BooleanSupplier disconnected;
     private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
     private final AtomicInteger namedEvents = new AtomicInteger();
+    private final String requestId = randomId();
+    private final AtomicBoolean named = new AtomicBoolean();
     private final EventBuffers.Buffer events;
     private final UnreadAnswers answers;
 
@@ -42,7 +45,16 @@ final class ApiResponder implements ResponseSink {
     }
 
     CompletionStage<HttpResponse> response() {
-        return response;
+        return response.thenApply(own -> own.addHeader(RawHeader.create("X-Request-Id", "req_" + requestId)));
+    }
+
+    /** The answer's id and the header X-Request-Id both end with it. Nobody can guess it. */
+    String requestId() {
+        return requestId;
+    }
+
+    private static String randomId() {
+        return UUID.randomUUID().toString().replace("-", "");
     }
 
     @Override
@@ -52,7 +64,7 @@ final class ApiResponder implements ResponseSink {
 
     @Override
     public String newId(String prefix) {
-        return prefix + UUID.randomUUID().toString().replace("-", "");
+        return prefix + (named.getAndSet(true) ? randomId() : requestId);
     }
 
     @Override

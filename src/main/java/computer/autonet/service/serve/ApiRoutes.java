@@ -1,5 +1,6 @@
 package computer.autonet.service.serve;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Causes;
@@ -35,6 +36,7 @@ final class ApiRoutes {
     static final int MAX_BODY_BYTES = 8 << 20;
 
     private static final String MODELS = "/v1/models";
+    private static final String RECEIPTS = "/v1/receipts/";
     private static final List<String> POST_PATHS = List.of(CHAT, COMPLETIONS, RESPONSES, EMBEDDINGS, RERANK, PREDICT);
     private static final Pattern FILE_TYPE =
             Pattern.compile("image/.*|text/(csv|tab-separated-values)|application/(x-ndjson|jsonl)");
@@ -49,6 +51,7 @@ final class ApiRoutes {
             Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 32);
 
     private final ResponseStore responses = new ResponseStore(MAX_STORED_BYTES);
+    private final ReceiptStore receipts = new ReceiptStore(MAX_UNREAD_BYTES);
     private final EventBuffers unread = new EventBuffers(MAX_UNREAD_BYTES);
     private final UnreadAnswers answers = new UnreadAnswers(MAX_UNREAD_BYTES, Duration.ofSeconds(10));
     private final List<ServedModel> models;
@@ -81,14 +84,15 @@ final class ApiRoutes {
         }
         String path = "/" + String.join("/", request.getUri().pathSegments());
         boolean listing = path.equals(MODELS) || path.startsWith(MODELS + "/");
-        if (!listing && !POST_PATHS.contains(path)) {
+        boolean receipt = path.startsWith(RECEIPTS);
+        if (!listing && !receipt && !POST_PATHS.contains(path)) {
             throw new ApiError(
                     404,
                     "unknown_url",
                     null,
                     "there is no " + ApiError.quote(path) + "; use " + MODELS + ", " + String.join(", ", POST_PATHS));
         }
-        String method = listing ? "GET" : "POST";
+        String method = listing || receipt ? "GET" : "POST";
         if (!request.method().value().equals(method)) {
             return withoutBody(
                     request,
@@ -113,12 +117,22 @@ final class ApiRoutes {
     }
 
     private void handle(String path, HttpRequest request, byte[] body, ApiResponder responder) {
+        if (path.startsWith(RECEIPTS)) {
+            responder.send(receipts.find(path.substring(RECEIPTS.length()), System.currentTimeMillis())
+                    .toJson());
+            return;
+        }
+        var buying = new BuyingRequest(
+                responder::isDisconnected,
+                path.equals(RESPONSES),
+                receipt -> receipts.add(responder.requestId(), receipt, System.currentTimeMillis()));
         if (path.equals(PREDICT) && isFile(request, body)) {
-            predictions(find(request.getUri().query().get("model")), responder).answerFile(request, body);
+            predictions(find(request.getUri().query().get("model")).forRequest(buying), responder)
+                    .answerFile(request, body);
             return;
         }
         RequestFields fields = RequestFields.parse(body);
-        ServedModel model = find(fields.text("model"));
+        ServedModel model = find(fields.text("model")).forRequest(buying);
         switch (path) {
             case PREDICT -> predictions(model, responder).answerJson(fields);
             case EMBEDDINGS -> EmbeddingEndpoint.answer(model, fields, responder);
@@ -147,7 +161,7 @@ final class ApiRoutes {
         }
         String wanted = name.orElse(models.get(0).name());
         return models.stream()
-                .filter(model -> model.name().equals(wanted))
+                .filter(model -> model.answersTo(wanted))
                 .findFirst()
                 .orElseThrow(() -> new ApiError(
                         404,
@@ -158,7 +172,10 @@ final class ApiRoutes {
 
     private ObjectNode list() {
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("object", "list");
-        models.stream().map(this::describe).forEach(body.putArray("data")::add);
+        ArrayNode data = body.putArray("data");
+        models.stream().map(this::describe).forEach(data::add);
+        models.forEach(model -> model.aliases()
+                .forEach(alias -> data.add(describe(model).put("id", alias).put("root", model.name()))));
         return body;
     }
 

@@ -11,7 +11,6 @@ import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GenerationException;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.PromptTokenizer;
-import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.support.UserError;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -33,8 +32,6 @@ public final class BatchCompletions implements AutoCloseable {
     /** Tokens that a chat template may add to a request's bytes. */
     public static final int TEMPLATE_TOKENS = 256;
 
-    private static final int BYTES_PER_TOKEN = 16;
-    private static final int BYTES_PER_LISTED_TOKEN = 96;
     private static final CompletionModel.Result UNKNOWN = new CompletionModel.Result("", List.of(), false, 0, 0);
 
     /**
@@ -110,17 +107,10 @@ public final class BatchCompletions implements AutoCloseable {
     }
 
     private BatchRow row(BatchLineModel.Order order, boolean failing) {
-        ObjectNode request = order.request();
-        Bytes input = MarketJson.write(request);
-        int reply = Math.min(order.replyTokens(), ExampleSchema.MAX_TOKENS);
-        // A token has at least one byte.
-        int prompt = order.promptTokens().orElse(input.size() + (request.has("messages") ? TEMPLATE_TOKENS : 0));
-        int perToken = request.has("logprobs")
-                ? BYTES_PER_LISTED_TOKEN * (1 + request.get("logprobs").asInt())
-                : BYTES_PER_TOKEN;
+        BatchRow row = order.row();
         return failing && order.promptTokens().isEmpty()
-                ? new BatchRow(input, job.tokenizer().orElseThrow().contextLength(), 0, Bytes.EMPTY)
-                : new BatchRow(input, prompt + reply, perToken * (reply == 0 ? prompt : reply), Bytes.EMPTY);
+                ? new BatchRow(row.input(), job.tokenizer().orElseThrow().contextLength(), 0, Bytes.EMPTY)
+                : row;
     }
 
     /** The response to a planned request. Its ids follow from {@code line} and its time is 0, so every run gives the same bytes. */
@@ -137,8 +127,7 @@ public final class BatchCompletions implements AutoCloseable {
 
     private static CompletionModel.Result result(BatchLineModel.Order order, Bytes output) {
         try {
-            return PaidCompletionModel.result(
-                    MarketJson.read(output), order.request().has("logprobs"));
+            return order.result(output);
         } catch (IllegalArgumentException e) {
             throw new UserError(
                     "ANSWER_INVALID",

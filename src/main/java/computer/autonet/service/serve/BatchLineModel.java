@@ -1,17 +1,22 @@
 package computer.autonet.service.serve;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Bytes;
+import computer.autonet.engine.batch.BatchRow;
 import computer.autonet.ml.grammar.ReplyGrammar;
 import computer.autonet.ml.grammar.ToolCallFormat;
 import computer.autonet.ml.inference.GenerationJson;
+import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GenerationException;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.PromptTokenizer;
 import computer.autonet.port.language.ToolChat;
+import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.support.UserError;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -21,14 +26,54 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The model behind one line of a batch job. It tokenizes here, and turns each generation into a market's request. */
-final class BatchLineModel implements CompletionModel {
+sealed class BatchLineModel implements CompletionModel permits BoughtCompletionModel {
     /**
      * A request for the market.
      *
      * @param promptTokens empty if the prompt could not be tokenized here
      * @param replyTokens the most that it generates, or reads to compare its choices
      */
-    record Order(ObjectNode request, OptionalInt promptTokens, int replyTokens) {}
+    record Order(ObjectNode request, OptionalInt promptTokens, int replyTokens) {
+        private static final int BYTES_PER_TOKEN = 16;
+        private static final int BYTES_PER_LISTED_TOKEN = 96;
+
+        BatchRow row() {
+            Bytes input = MarketJson.write(request);
+            int reply = Math.min(replyTokens, ExampleSchema.MAX_TOKENS);
+            // A token has at least one byte.
+            int prompt = promptTokens.orElse(
+                    input.size() + (request.has("messages") ? BatchCompletions.TEMPLATE_TOKENS : 0));
+            int perToken = request.has("logprobs")
+                    ? BYTES_PER_LISTED_TOKEN * (1 + request.get("logprobs").asInt())
+                    : BYTES_PER_TOKEN;
+            return new BatchRow(input, prompt + reply, perToken * (reply == 0 ? prompt : reply), Bytes.EMPTY);
+        }
+
+        /** Reads the answer of MARKET-12, or throws an IllegalArgumentException. */
+        Result result(Bytes output) {
+            JsonNode answer = MarketJson.read(output);
+            String text = answer.required("text").asText();
+            return new Result(
+                    text,
+                    request.has("logprobs")
+                            ? parseTokens(answer.required("tokens"))
+                            : List.of(new Token(text, Bytes.EMPTY, 0, List.of())),
+                    GenerationJson.isCut(answer),
+                    answer.required("prompt_tokens").asInt(),
+                    answer.required("completion_tokens").asInt());
+        }
+
+        private static List<Token> parseTokens(JsonNode tokens) {
+            return tokens.valueStream()
+                    .map(token -> new Token(
+                            token.path("text").asText(),
+                            Bytes.of(Base64.getDecoder()
+                                    .decode(token.required("bytes").asText())),
+                            token.required("logprob").asDouble(),
+                            parseTokens(token.path("top"))))
+                    .toList();
+        }
+    }
 
     /**
      * What is the same for all lines of a job.
@@ -117,9 +162,6 @@ final class BatchLineModel implements CompletionModel {
     }
 
     @Override
-    public void requireLocal(String parameter) {}
-
-    @Override
     public Prompt chat(List<ChatTurn> turns) {
         return plain(GenerationJson.chat(turns), tokenizer -> tokenizer.encodeChat(turns));
     }
@@ -151,16 +193,20 @@ final class BatchLineModel implements CompletionModel {
             if (e.reason() != GenerationException.Reason.CONTEXT_EXCEEDED) {
                 throw e;
             }
-            overlong = Optional.of(e);
+            noteOverlong(e);
         }
         return new OrderedPrompt(prompt, ids, Optional.empty());
     }
 
-    private PromptTokenizer tokenizer() {
-        return job.tokenizer.orElseThrow(BatchLineModel::plainOnly);
+    void noteOverlong(GenerationException error) {
+        overlong = Optional.of(error);
     }
 
-    private static UserError plainOnly() {
+    private PromptTokenizer tokenizer() {
+        return job.tokenizer.orElseThrow(this::plainOnly);
+    }
+
+    RuntimeException plainOnly() {
         return new UserError(
                 "INPUT_INVALID",
                 "this market sells only plain text, without choices, schemas, tools, penalties or reasoning settings",
@@ -228,7 +274,7 @@ final class BatchLineModel implements CompletionModel {
         @Override
         public Echo echo(boolean logprobs, int top, BooleanSupplier cancelled) {
             int[] known = ids.orElseThrow(
-                    () -> overlong.<RuntimeException>map(error -> error).orElseGet(BatchLineModel::plainOnly));
+                    () -> overlong.<RuntimeException>map(error -> error).orElseGet(BatchLineModel.this::plainOnly));
             List<Token> tokens = new ArrayList<>();
             if (logprobs) {
                 tokens.add(new Token("", Bytes.of(tokenizer().tokenBytes(known[0])), Double.NaN, List.of()));

@@ -22,7 +22,7 @@ record ChatPrompt(CompletionModel.Prompt prompt, ReasoningMode reasoning, Option
     static ChatPrompt read(RequestFields fields, CompletionModel model, boolean ignoreOptionalTools) {
         Optional<ContentFormat> format = ResponseFormat.read(fields);
         Optional<OfferedTools> tools = OfferedTools.read(fields, model, ignoreOptionalTools, format.isPresent());
-        ObjectNode variables = variables(fields, model);
+        ObjectNode variables = variables(fields);
         boolean forced =
                 format.isPresent() || tools.filter(OfferedTools::required).isPresent();
         boolean wanted = variables.path(THINKING).asBoolean(false);
@@ -48,13 +48,13 @@ record ChatPrompt(CompletionModel.Prompt prompt, ReasoningMode reasoning, Option
                 grammar.restricts() || grammar.spellsTags() ? prompt.restrictedTo(grammar) : prompt, mode, tools);
     }
 
-    private static ObjectNode variables(RequestFields fields, CompletionModel model) {
+    private static ObjectNode variables(RequestFields fields) {
         ObjectNode variables = JsonNodeFactory.instance.objectNode();
         fields.text(EFFORT).ifPresent(effort -> {
             if (!effort.matches("none|minimal|low|medium|high|xhigh|max")) {
                 throw ApiError.invalid(EFFORT, "none, minimal, low, medium, high, xhigh or max");
             }
-            model.requireLocal(EFFORT);
+
             variables.put(THINKING, !effort.matches("none|minimal"));
         });
         JsonNode given = fields.optional(VARIABLES).orElseGet(variables::objectNode);
@@ -62,7 +62,6 @@ record ChatPrompt(CompletionModel.Prompt prompt, ReasoningMode reasoning, Option
             throw ApiError.invalid(VARIABLES, "an object");
         }
         given.forEachEntry((name, value) -> {
-            model.requireLocal(VARIABLES);
             if (name.matches(RESERVED)) {
                 throw ApiError.unsupported(VARIABLES + "." + name, "the server sets this variable, so leave it out");
             }

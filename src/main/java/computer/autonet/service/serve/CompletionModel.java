@@ -15,6 +15,8 @@ import java.util.function.Consumer;
 
 /** A language model behind the completion endpoints. It throws a {@code GenerationException} for a prompt that it cannot answer. */
 interface CompletionModel extends AutoCloseable {
+    int DEFAULT_TEXT_TOKENS = 16;
+
     /**
      * A generated token, or one that could have been.
      *
@@ -40,9 +42,7 @@ interface CompletionModel extends AutoCloseable {
                 GenerationSettings settings, boolean logprobs, BooleanSupplier cancelled, Consumer<Token> listener);
 
         /** A view that generates only texts of this grammar. */
-        default Prompt restrictedTo(ReplyGrammar grammar) {
-            throw needsLocalModel(ResponseFormat.FIELD);
-        }
+        Prompt restrictedTo(ReplyGrammar grammar);
 
         /** Whether the prompt ends with the tag that opens reasoning, as DeepSeek-R1's does. */
         default boolean opensReasoning() {
@@ -55,9 +55,7 @@ interface CompletionModel extends AutoCloseable {
         }
 
         /** Scores the tokens only if {@code logprobs}, and lists {@code top} alternatives for each. */
-        default Echo echo(boolean logprobs, int top, BooleanSupplier cancelled) {
-            throw needsLocalModel("echo");
-        }
+        Echo echo(boolean logprobs, int top, BooleanSupplier cancelled);
     }
 
     boolean hasChatTemplate();
@@ -67,7 +65,7 @@ interface CompletionModel extends AutoCloseable {
 
     /** The same for a text completion: OpenAI's default. */
     default int defaultTextTokens() {
-        return 16;
+        return DEFAULT_TEXT_TOKENS;
     }
 
     /** The first seed of a request that sets none, and that takes this many in a row. */
@@ -110,21 +108,10 @@ interface CompletionModel extends AutoCloseable {
         return false;
     }
 
-    /** Refuses a parameter unless the model runs in this process. */
-    default void requireLocal(String parameter) {
-        throw needsLocalModel(parameter);
-    }
-
-    static ApiError needsLocalModel(String parameter) {
-        return ApiError.unsupported(parameter, "it needs a model that runs on this server, so leave it out");
-    }
-
     Prompt chat(List<ChatTurn> turns);
 
     /** Tools and calls need a {@link #toolFormat}. */
-    default Prompt chat(ToolChat chat) {
-        throw needsLocalModel("tools");
-    }
+    Prompt chat(ToolChat chat);
 
     Prompt text(String text);
 

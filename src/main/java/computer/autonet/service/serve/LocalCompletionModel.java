@@ -64,9 +64,6 @@ record LocalCompletionModel(TextGenerator generator, ChatConventions conventions
     }
 
     @Override
-    public void requireLocal(String parameter) {}
-
-    @Override
     public Prompt chat(List<ChatTurn> turns) {
         return tokens(generator.encodeChat(turns));
     }

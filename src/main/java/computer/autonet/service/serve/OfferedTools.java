@@ -47,7 +47,7 @@ record OfferedTools(ArrayNode definitions, CallableTools callable, boolean forma
         ToolCallFormat format = model.toolFormat()
                 .orElseThrow(() -> ApiError.unsupported(
                         "tools",
-                        "they need a model that runs on this server and has tools in its chat template; leave them out"
+                        "they need a model that has tools in its chat template; leave them out"
                                 + (required ? "" : ", or start the server with --ignore-optional-tools")));
         List<JsonNode> tools = fields.list("tools", CallableTools.MAX_TOOLS);
         ArrayNode definitions = definitions(tools);

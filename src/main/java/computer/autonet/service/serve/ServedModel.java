@@ -2,6 +2,7 @@ package computer.autonet.service.serve;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -9,6 +10,8 @@ import java.util.stream.Stream;
  *
  * @param textHead of a pretrained reranker or text classifier
  * @param ignoresOptionalTools whether a model that cannot call tools answers a chat that merely offers some
+ * @param aliases further names that select it
+ * @param views present if its answers are bought; gives the model for one request
  */
 public record ServedModel(
         String name,
@@ -16,14 +19,16 @@ public record ServedModel(
         Optional<EmbeddingModel> embeddings,
         Optional<PredictionModel> predictions,
         Optional<ServedTextHead> textHead,
-        boolean ignoresOptionalTools)
+        boolean ignoresOptionalTools,
+        List<String> aliases,
+        Optional<Function<BuyingRequest, ServedModel>> views)
         implements AutoCloseable {
     public ServedModel(
             String name,
             Optional<CompletionModel> generator,
             Optional<EmbeddingModel> embeddings,
             Optional<PredictionModel> predictions) {
-        this(name, generator, embeddings, predictions, Optional.empty(), false);
+        this(name, generator, embeddings, predictions, Optional.empty(), false, List.of(), Optional.empty());
     }
 
     static ServedModel of(String name, CompletionModel generator) {
@@ -34,8 +39,44 @@ public record ServedModel(
         return new ServedModel(name, Optional.empty(), Optional.empty(), Optional.of(predictions));
     }
 
+    static ServedModel of(String name, Optional<EmbeddingModel> embeddings, Optional<ServedTextHead> head) {
+        return new ServedModel(
+                name,
+                Optional.empty(),
+                embeddings,
+                head.map(ServedTextHead::predictions),
+                head,
+                false,
+                List.of(),
+                Optional.empty());
+    }
+
+    /** All views share their tokenizer, so only the result is closed. */
+    static ServedModel bought(Function<BuyingRequest, ServedModel> views) {
+        return views.apply(BuyingRequest.DETACHED).with(false, List.of(), Optional.of(views));
+    }
+
+    private ServedModel with(
+            boolean ignoring, List<String> others, Optional<Function<BuyingRequest, ServedModel>> viewer) {
+        return new ServedModel(name, generator, embeddings, predictions, textHead, ignoring, others, viewer);
+    }
+
     public ServedModel ignoringOptionalTools() {
-        return new ServedModel(name, generator, embeddings, predictions, textHead, true);
+        return with(true, aliases, views);
+    }
+
+    public ServedModel withAliases(List<String> others) {
+        return with(ignoresOptionalTools, others, views);
+    }
+
+    /** Whether a request for this name selects it. */
+    public boolean answersTo(String wanted) {
+        return name.equals(wanted) || aliases.contains(wanted);
+    }
+
+    ServedModel forRequest(BuyingRequest request) {
+        return views.map(view -> view.apply(request).with(ignoresOptionalTools, aliases, views))
+                .orElse(this);
     }
 
     /** The paths at which it answers. */

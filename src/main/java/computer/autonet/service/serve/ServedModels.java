@@ -131,21 +131,23 @@ public record ServedModels(
         ModelFailover<TextHeadModel> model = loader.failover(each -> each.textHead(saved));
         Optional<ServedTextHead> head = PretrainedHead.of(saved.manifest())
                 .filter(PretrainedHead.SEQUENCE::equals)
-                .map(kind -> new ServedTextHead(saved, model, texts));
+                .map(kind ->
+                        new ServedTextHead(saved.manifest(), saved.preprocessing(), texts, (inputs, beforeBatch) -> {
+                            synchronized (model) {
+                                return model.apply(open -> open.predict(inputs, beforeBatch));
+                            }
+                        }));
         if (head.isEmpty()) {
             progress.accept("warning: the token classification head of " + name
                     + " is not served, only its encoder's vectors; predict tags entities");
         }
-        return new ServedModel(
+        return ServedModel.of(
                 name,
-                Optional.empty(),
                 Quantization.isEncoder(saved.manifest())
                         ? Optional.of(new LocalEmbeddingModel(
                                 model.map(TextHeadModel::embeddings), pretrained.textFiles(), model, true, texts))
                         : Optional.empty(),
-                head.map(ServedTextHead::predictions),
-                head,
-                false);
+                head);
     }
 
     /** Downloads a project's model, so that requests never wait for a node's training thread. */

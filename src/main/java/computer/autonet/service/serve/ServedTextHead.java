@@ -5,39 +5,56 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.dataset.EncoderInputs;
 import computer.autonet.ml.data.dataset.TextInputs;
 import computer.autonet.ml.data.text.InputTokenizer;
-import computer.autonet.ml.inference.ModelFailover;
 import computer.autonet.ml.inference.PretrainedHeads;
 import computer.autonet.ml.model.NeuralNetwork;
-import computer.autonet.ml.model.bert.TextHeadModel;
+import computer.autonet.port.market.TokenRows;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelFiles;
-import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.ModelManifest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A pretrained reranker or text classifier in this process. It reads and computes an input as a batch job does. */
+/** A pretrained reranker or text classifier. It reads and computes an input as a batch job does. */
 final class ServedTextHead implements AutoCloseable {
     private static final int LISTED_INPUTS = 10;
 
-    private final ModelFailover<TextHeadModel> model;
+    /** Gives the model's outputs. {@code beforeBatch} may throw to cancel the rest. */
+    interface Scorer {
+        List<float[]> predict(List<TokenRows.Input> inputs, Runnable beforeBatch);
+    }
+
+    private final Scorer model;
     private final ExampleSchema schema;
     private final List<String> labels;
     private final InputTokenizer tokenizer;
     private final ServedTexts accepted;
 
-    /** {@code model} is also the lock on its weights. */
-    ServedTextHead(SavedModel saved, ModelFailover<TextHeadModel> model, ServedTexts accepted) {
+    ServedTextHead(ModelManifest manifest, Map<String, byte[]> preprocessing, ServedTexts accepted, Scorer model) {
         this.accepted = accepted;
         this.model = model;
-        schema = saved.manifest().schema();
-        labels = PretrainedHeads.labels(schema, saved.preprocessing());
-        tokenizer = new InputTokenizer(saved.preprocessing(), limits().maxLength());
+        schema = manifest.schema();
+        labels = PretrainedHeads.labels(schema, preprocessing);
+        tokenizer = new InputTokenizer(preprocessing, limits().maxLength());
+    }
+
+    private ServedTextHead(ServedTextHead other, Scorer model) {
+        this.model = model;
+        accepted = other.accepted;
+        schema = other.schema;
+        labels = other.labels;
+        tokenizer = other.tokenizer;
+    }
+
+    /** A view that shares the tokenizer. */
+    ServedTextHead scoredBy(Scorer other) {
+        return new ServedTextHead(this, other);
     }
 
     private ExampleSchema.Tokens limits() {
@@ -143,10 +160,8 @@ final class ServedTextHead implements AutoCloseable {
     }
 
     private List<float[]> predict(List<InputTokenizer.Tokenized> inputs, Runnable beforeBatch) {
-        synchronized (model) {
-            return model.apply(open -> open.predict(
-                    inputs.stream().map(InputTokenizer.Tokenized::input).toList(), beforeBatch));
-        }
+        return model.predict(
+                inputs.stream().map(InputTokenizer.Tokenized::input).toList(), beforeBatch);
     }
 
     private List<String> warnings(List<InputTokenizer.Tokenized> inputs) {

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Bytes;
+import computer.autonet.ml.grammar.ReplyGrammar;
 import computer.autonet.port.language.ChatTurn;
+import computer.autonet.port.language.ToolChat;
 import computer.autonet.protocol.process.Result;
 import computer.autonet.testkit.Patience;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,10 +35,27 @@ class ModelServerTest {
             new ApiAccess(Optional.empty()),
             queue));
 
+    private interface Scripted extends CompletionModel.Prompt {
+        @Override
+        default CompletionModel.Prompt restrictedTo(ReplyGrammar grammar) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        default CompletionModel.Echo echo(boolean logprobs, int top, BooleanSupplier cancelled) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
     private final class ScriptedModel implements CompletionModel {
         @Override
+        public Prompt chat(ToolChat chat) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public Prompt text(String text) {
-            return (settings, logprobs, cancelled, listener) -> {
+            return (Scripted) (settings, logprobs, cancelled, listener) -> {
                 listener.accept(new Token("a", Bytes.EMPTY, 0, List.of()));
                 started.incrementAndGet();
                 if (text.equals("endless")) {

@@ -45,6 +45,8 @@ class ServeNetworkTest {
                 "--name=m",
                 gateway(market),
                 "--as=buyer",
+                "--journal",
+                folder.resolve("jobs"),
                 "--budget",
                 TestMarket.PRICE.share(units, 1),
                 "--keystore",
@@ -77,7 +79,7 @@ class ServeNetworkTest {
                 assertThat(paid.answer("/embeddings", nine)).isEqualTo(free.answer("/embeddings", nine));
                 assertThat(error(paid.post("/embeddings", "{'input':'a a a a a a a'}")))
                         .isEqualTo("400 context_length_exceeded input");
-                assertThat(error(paid.post("/predict", nine))).isEqualTo("402 insufficient_quota null");
+                assertThat(error(paid.post("/predict", nine))).isEqualTo("429 insufficient_quota null");
             }
             Patience.await("the refund", 60, () -> balance(market).equals(expected));
         }
@@ -115,13 +117,10 @@ class ServeNetworkTest {
                     "'repetition_penalty':2",
                     "'reasoning_effort':'none'",
                     "'chat_template_kwargs':{'enable_thinking':false}",
-                    "'tools':[{}]",
                     "'response_format':{'type':'json_object'}")) {
                 assertThat(error(paid.post("/chat/completions", chat + field + "}")))
-                        .isEqualTo("400 unsupported_parameter " + field.substring(1, field.indexOf("':")));
+                        .isEqualTo("400 unsupported_parameter null");
             }
-            assertThat(error(paid.post("/completions", "{'prompt':'a','echo':true}")))
-                    .isEqualTo("400 unsupported_parameter echo");
         }
     }
 }

@@ -62,7 +62,11 @@ public record ServerUnderTest(ModelServer server) implements AutoCloseable {
                 .join();
     }
 
-    HttpResponse<String> post(String path, String json) {
+    public HttpResponse<String> get(String path) {
+        return send(request(path));
+    }
+
+    public HttpResponse<String> post(String path, String json) {
         return post(path, "application/json", json.replace('\'', '"').getBytes(UTF_8));
     }
 
@@ -70,11 +74,11 @@ public record ServerUnderTest(ModelServer server) implements AutoCloseable {
         return send(request(path).header("Content-Type", type).POST(HttpRequest.BodyPublishers.ofByteArray(body)));
     }
 
-    JsonNode answer(String path, String json) throws IOException {
+    public JsonNode answer(String path, String json) throws IOException {
         return ok(post(path, json));
     }
 
-    List<JsonNode> events(String path, String json) throws IOException {
+    public List<JsonNode> events(String path, String json) throws IOException {
         HttpResponse<String> response = post(path, json);
         assertThat(response.body()).endsWith("\n\ndata: [DONE]\n\n");
         assertThat(response.headers().firstValue("Content-Type")).contains("text/event-stream");
@@ -94,7 +98,7 @@ public record ServerUnderTest(ModelServer server) implements AutoCloseable {
     }
 
     /** The status, code and parameter of an error in OpenAI's shape. */
-    static String error(HttpResponse<String> response) throws IOException {
+    public static String error(HttpResponse<String> response) throws IOException {
         JsonNode error = JSON.readTree(response.body()).path("error");
         assertThat(error.fieldNames())
                 .toIterable()
