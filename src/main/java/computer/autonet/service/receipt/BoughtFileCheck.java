@@ -24,8 +24,8 @@ import java.util.Set;
 /** Verifies a whole bought file (RECEIPT-08): it checks every row's proof, writes the result again from them, and compares. */
 public final class BoughtFileCheck {
     /** The options that decide what the model was asked, or what its output means. */
-    private static final List<String> SHOWN_OPTIONS =
-            List.of("text", "query", "prefix", "system", "template", "choices", "describe", "schema", "dimensions");
+    private static final List<String> SHOWN_OPTIONS = List.of(
+            "text", "query", "prefix", "system", "template", "choices", "describe", "schema", "dimensions", "chat");
 
     private final BoughtFile file;
     private final Optional<ReceiptFunction> function;
@@ -35,6 +35,7 @@ public final class BoughtFileCheck {
     private long position;
     private long unsignedAnswers;
     private long unsignedErrors;
+    private boolean hasErrors;
 
     private BoughtFileCheck(BoughtFile file, Optional<ReceiptFunction> function) {
         this.file = file;
@@ -72,13 +73,21 @@ public final class BoughtFileCheck {
         if (unsignedAnswers > 0) {
             return findings.fails("no provider has signed " + unsignedAnswers + " of the " + position + " rows");
         }
+        if (findings.rows == 0) {
+            return findings.fails("no provider has signed any row");
+        }
         long difference = Files.mismatch(out, copy);
         if (difference >= 0) {
             return findings.fails(out + " differs at byte " + (difference + 1)
                     + " from the result that the input and the signed rows give");
         }
-        findings.shown.add("the providers' keys signed that this model gives each row's output for its input");
+        findings.shown.add(
+                "the providers' keys signed that " + findings.subject() + " gives each row's output for its input");
+        findings.noteChoices(file.options());
         findings.shown.add("every byte of " + out + " follows from " + data + " and those outputs" + options());
+        if (hasErrors) {
+            findings.notShown.add("the wording of errors; a provider signs only their codes");
+        }
         if (unsignedErrors > 0) {
             findings.notShown.add(
                     "the errors of " + Plural.count(unsignedErrors, "row") + ", which no provider signed");
@@ -93,6 +102,12 @@ public final class BoughtFileCheck {
                 .filter(key -> file.options().path(key).isValueNode()
                         || !file.options().path(key).isEmpty())
                 .forEach(key -> given.set(key, file.options().get(key)));
+        if (file.options().path("truncate").asBoolean()) {
+            given.put("truncate", true);
+        }
+        if (file.model().function().generates()) {
+            given.set("generation", file.options().get("generation"));
+        }
         return given.isEmpty() ? "" : ", with the options " + given;
     }
 
@@ -102,6 +117,7 @@ public final class BoughtFileCheck {
 
     private void check(BoughtFile.Row row) {
         position++;
+        hasErrors |= row.result().error().isPresent();
         if (row.proof().isEmpty()) {
             unsignedErrors += row.result().error().isPresent() ? 1 : 0;
             unsignedAnswers += row.result().error().isPresent() ? 0 : 1;
@@ -118,8 +134,7 @@ public final class BoughtFileCheck {
             throw new BoughtFile.Mismatch(lastRow() + " has another input or output than its provider signed");
         }
         if (function.isPresent() && !function.get().confirms(row.leaf().orElseThrow())) {
-            throw new BoughtFile.Mismatch(
-                    "the provider signed a false row: the model gives another output for " + lastRow());
+            throw new BoughtFile.Mismatch(findings.falseRow(lastRow()));
         }
         findings.rows++;
     }

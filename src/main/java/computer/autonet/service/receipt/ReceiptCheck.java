@@ -58,10 +58,12 @@ public final class ReceiptCheck {
             findings.add(row.signed().orElseThrow());
             findings.rows++;
             if (function.isPresent() && !function.get().confirms(row.leaf())) {
-                return findings.fails("the provider signed a false row: the model gives another output");
+                return findings.fails(findings.falseRow("this input"));
             }
         }
-        findings.shown.add("the provider's key signed that this model gives each answer's output for its input");
+        findings.shown.add(
+                "the provider's key signed that " + findings.subject() + " gives each answer's output for its input");
+        findings.noteChoices(receipt.claims().path(RowReceipt.OPTIONS));
         if (receipt.claims().has(RowReceipt.ROW)) {
             findings.notShown.add("the row's number, which is the buyer's claim");
         }

@@ -1,5 +1,6 @@
 package computer.autonet.service.receipt;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Hash;
 import computer.autonet.client.market.SignedAnswer;
 import computer.autonet.service.proof.ReceiptModel;
@@ -27,6 +28,28 @@ final class ReceiptFindings {
     void add(SignedAnswer answer) {
         providers.add(answer.provider());
         networks.add(answer.network());
+    }
+
+    /** What the providers have named as the source of their answers. */
+    String subject() {
+        return model.round()
+                .map(round -> "round " + round.number() + " of " + round.project())
+                .orElse("this model");
+    }
+
+    /** At a project's market the parameters are the buyer's claim, so a difference alone blames nobody. */
+    String falseRow(String row) {
+        return model.round().isEmpty()
+                ? "the provider signed a false row: the model gives another output for " + row
+                : "these parameters give another output for " + row + "; the provider signed only " + subject()
+                        + ", so it is at fault only if model show lists them for that round";
+    }
+
+    /** An embedding model reads the descriptions of choices, and not their names. */
+    void noteChoices(JsonNode options) {
+        if (!model.function().generates() && !options.path("describe").isEmpty()) {
+            notShown.add("which choice each description stands for, which is the buyer's claim");
+        }
     }
 
     ReceiptVerdict fails(String problem) {

@@ -389,7 +389,7 @@ class ReceiptsNodeTest {
 
     @Test
     @Tag("integration")
-    void receipt05Receipt06Receipt07ResumedReusedAndEqualRowsKeepTheirReceipts() throws Exception {
+    void receipt05Receipt06ResumedReusedAndEqualRowsKeepTheirReceipts() throws Exception {
         Path llama = TinyLlama.write(folder.resolve("llama"));
         UnaryOperator<InferOptions> greedy = options -> options.cacheGib(1)
                 .predict(PredictOptions.defaults().temperature(0).maxTokens(2));

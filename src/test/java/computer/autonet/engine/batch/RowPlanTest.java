@@ -19,6 +19,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -189,6 +190,34 @@ class RowPlanTest {
         }
 
         assertThat(run("a", "b")).containsExactly("b");
+    }
+
+    @Test
+    void receipt07AnAnswerWithAProofWinsAndOneWithoutIsBoughtAgainOnlyOnRequest() {
+        run("a", "b");
+        Bytes proof = PieceRows.text("the proof");
+        try (RowSpool rows = spool(List.of("bad", "b"));
+                AnswerCache cache = cache()) {
+            List<RowResult> results = texts(rows).stream()
+                    .map(input -> RowResult.of(answer(input)))
+                    .toList();
+            cache.add(new AnswerCache.Source(HONEST, Law.WHOLE), rows, rows.all(), results, proof);
+        }
+
+        try (RowSpool rows = spool(List.of("a", "b"));
+                AnswerCache cache = cache()) {
+            try (var plan = new RowPlan(rows, cache)) {
+                Iterator<RowResult> results = plan.results(Collections.emptyIterator());
+                assertThat(results.next().place()).isEqualTo(RowResult.NO_PLACE);
+                ProofPlace place = ProofPlace.of(results.next().place());
+                assertThat(place.row()).as("its index counts the failed row").isOne();
+                assertThat(cache.proof(place.piece())).isEqualTo(proof);
+            }
+            cache.requireProofs();
+            try (var plan = new RowPlan(rows, cache)) {
+                assertThat(texts(plan.wanted())).containsExactly("a");
+            }
+        }
     }
 
     @Test

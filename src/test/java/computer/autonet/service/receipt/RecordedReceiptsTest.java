@@ -11,6 +11,7 @@ import computer.autonet.service.batch.FileReceipts;
 import computer.autonet.service.proof.RowReceipt;
 import computer.autonet.support.JsonMappers;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -62,6 +63,15 @@ class RecordedReceiptsTest {
         assertThat(whole.problem()).isEmpty();
         assertThat(whole.rows()).isEqualTo(3);
         assertThat(ReceiptCutter.cut(RECORDED.resolve(out), input(out), 2)).isEqualTo(Files.readString(receipt(out)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void receipt02AReceiptThatWindowsHasSavedAgainHolds(String charset) throws IOException {
+        String text = "\ufeff" + Files.readString(receipt("schema.csv")).replace("\n", "\r\n");
+        Path saved = Files.writeString(folder.resolve("saved.json"), text, Charset.forName(charset));
+
+        assertThat(ReceiptCheck.of(saved, Optional.empty()).problem()).isEmpty();
     }
 
     /** Changes every byte, and in Base64 every seventh. The buyer's own claims are left out. */
@@ -126,6 +136,13 @@ class RecordedReceiptsTest {
                     .isPresent();
         }
         assertThatThrownBy(() -> ReceiptCutter.cut(out, input(name), 0)).hasMessageStartingWith("RECEIPT_MISMATCH");
+    }
+
+    @Test
+    void receipt08AVerdictShowsTheSettingsWithWhichTheModelWasAsked() {
+        assertThat(BoughtFileCheck.of(RECORDED.resolve("sampled.jsonl"), input("sampled.jsonl"), Optional.empty())
+                        .shown())
+                .anyMatch(line -> line.contains("\"temperature\":0.7") && line.contains("logit_bias"));
     }
 
     @Test
