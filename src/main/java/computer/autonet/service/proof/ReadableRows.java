@@ -16,7 +16,7 @@ import computer.autonet.port.training.ExampleSchema;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Shows the bytes of a leaf as JSON (RECEIPT-01). Stored receipts are compared with this, so it changes only with their version. */
+/** Shows the bytes of a leaf as JSON (RECEIPT-01). Stored receipts are compared with this, so it changes only with their version (RECEIPT-09). */
 final class ReadableRows {
     private ReadableRows() {}
 
