@@ -86,6 +86,7 @@ public final class BatchJournal implements AutoCloseable {
     private final Map<Long, BitSet> checked = new HashMap<>();
     private final Set<Hash> banned = new HashSet<>();
     private final Map<Long, OptionalInt> unchallenged = new TreeMap<>();
+    private final List<Long> disputed = new ArrayList<>();
     private final JournalFile file;
     private Optional<Tab> tab = Optional.empty();
     private Optional<Locks> locks = Optional.empty();
@@ -137,8 +138,10 @@ public final class BatchJournal implements AutoCloseable {
             case BANNED -> {
                 banned.add(RecordBytes.hash(in));
                 if (in.hasRemaining()) {
+                    long request = in.getLong();
+                    disputed.add(request);
                     unchallenged.put(
-                            in.getLong(), in.hasRemaining() ? OptionalInt.of((int) in.getLong()) : OptionalInt.empty());
+                            request, in.hasRemaining() ? OptionalInt.of((int) in.getLong()) : OptionalInt.empty());
                 }
             }
             case CHALLENGED -> unchallenged.remove(in.getLong());
@@ -250,6 +253,11 @@ public final class BatchJournal implements AutoCloseable {
 
     synchronized List<Bought> boughtFrom(int index) {
         return List.copyOf(bought.subList(index, bought.size()));
+    }
+
+    /** The requests that caused a ban. */
+    synchronized List<Long> disputed() {
+        return List.copyOf(disputed);
     }
 
     void addChallenged(long request) {

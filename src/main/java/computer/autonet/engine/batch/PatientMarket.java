@@ -111,6 +111,11 @@ public final class PatientMarket implements PieceMarket, AutoCloseable {
     }
 
     @Override
+    public void followChallenge(long request) {
+        market.followChallenge(request);
+    }
+
+    @Override
     public String challengeCommand(long request) {
         return market.challengeCommand(request);
     }

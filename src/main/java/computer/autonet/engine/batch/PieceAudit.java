@@ -64,11 +64,31 @@ final class PieceAudit {
         failedRow = journal.firstInvalid();
     }
 
-    /** BATCH-07: files an earlier run's challenges, and draws its sample again. */
+    /** BATCH-07: files and follows an earlier run's challenges, and draws its sample again. */
     void resume() {
+        journal.disputed().forEach(this::follow);
         journal.unchallenged().forEach((request, row) -> file(request, row, filing -> {}));
         journal.kept().forEach(this::add);
         checkAll(sample.required(progress()));
+    }
+
+    /** A failure costs only that trial, so the job goes on. */
+    private void follow(long request) {
+        awaited++;
+        loop.start(
+                () -> {
+                    try {
+                        market.followChallenge(request);
+                        return Optional.<String>empty();
+                    } catch (RefusedException e) {
+                        return Optional.of("warning: the jurors of request " + request + " may lack the evidence ("
+                                + e.getMessage() + "); see jury show, and run jury disclose");
+                    }
+                },
+                warning -> {
+                    awaited--;
+                    warning.ifPresent(job.progress());
+                });
     }
 
     /** Draws from a new answer. */
@@ -264,7 +284,8 @@ final class PieceAudit {
     }
 
     private Filing challenge(long request, OptionalInt row) {
-        String manual = "get a refund with " + market.challengeCommand(request);
+        String manual = "get a refund with " + market.challengeCommand(request)
+                + (row.isPresent() ? " --row " + (row.getAsInt() + 1) : "");
         if (!job.policy().challenges()) {
             return new Filing(false, manual);
         }

@@ -44,6 +44,9 @@ public interface PieceMarket {
      */
     ProcessId challenge(long request, OptionalInt row);
 
+    /** Gives jurors the evidence for an earlier run's challenge, if its trial is still open. */
+    void followChallenge(long request);
+
     /** Whether an answer's challenge window has ended. */
     boolean isSettled(long request);
 

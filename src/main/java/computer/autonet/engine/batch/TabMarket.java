@@ -146,6 +146,11 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
     }
 
     @Override
+    public void followChallenge(long request) {
+        challenges.resume(request);
+    }
+
+    @Override
     public String challengeCommand(long request) {
         return "market challenge " + market.id().brief() + " " + request;
     }

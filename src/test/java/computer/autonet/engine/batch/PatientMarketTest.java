@@ -121,6 +121,11 @@ class PatientMarketTest {
         }
 
         @Override
+        public void followChallenge(long request) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public String challengeCommand(long request) {
             throw new UnsupportedOperationException();
         }

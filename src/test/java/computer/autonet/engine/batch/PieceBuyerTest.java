@@ -105,6 +105,8 @@ class PieceBuyerTest {
         final List<Long> challenged = new CopyOnWriteArrayList<>();
         final List<OptionalInt> challengedRows = new CopyOnWriteArrayList<>();
         Amount maxPiece = AMPLE.share(1_000, 1);
+        final List<Long> followed = new CopyOnWriteArrayList<>();
+        boolean feesAreCovered = true;
         long requests;
         long paid;
         long lostRequest;
@@ -195,6 +197,9 @@ class PieceBuyerTest {
             if (courtIsDown) {
                 throw new IllegalStateException("killed");
             }
+            if (!feesAreCovered) {
+                throw new RefusedException("INSUFFICIENT_FUNDS", "no fees", "pay in");
+            }
             challenged.add(request);
             challengedRows.add(row);
             return terms().court();
@@ -203,6 +208,11 @@ class PieceBuyerTest {
         @Override
         public boolean isSettled(long request) {
             return false;
+        }
+
+        @Override
+        public void followChallenge(long request) {
+            followed.add(request);
         }
 
         @Override
@@ -568,6 +578,27 @@ class PieceBuyerTest {
         assertThat(buy(numbers(2), AMPLE)).isEqualTo(numbers(2));
         assertThat(market.challenged).containsExactly(1L);
         assertThat(market.challengedRows).singleElement().matches(OptionalInt::isPresent);
+    }
+
+    @Test
+    void batch07TheNextRunShowsJurorsTheEvidenceOfAFiledChallenge() throws IOException {
+        providers.put(FIRST, LIE);
+        assertThatThrownBy(() -> buy(numbers(2), AMPLE)).hasMessageContaining("challenged in");
+        assertThat(market.followed).isEmpty();
+
+        providers.put(SECOND, ECHO);
+        buy(numbers(2), AMPLE);
+        assertThat(market.followed).containsExactly(1L).isEqualTo(market.challenged);
+    }
+
+    @Test
+    void batch06ABuyerWithoutTheFeesIsToldToChallengeOnlyTheFalseRow() {
+        share = Law.WHOLE;
+        market.feesAreCovered = false;
+        providers.put(
+                FIRST, mapping(row -> Pieces.Row.of(Pieces.Row.of(row).text().equals("1") ? Bytes.EMPTY : row)));
+
+        assertThatThrownBy(() -> buy(numbers(2), AMPLE)).hasMessageEndingWith("challenge 1 --row 2");
     }
 
     @Test

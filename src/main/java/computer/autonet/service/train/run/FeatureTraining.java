@@ -50,9 +50,6 @@ public record FeatureTraining(
     private static final String EARLIER_DEFAULTS =
             "continue it with its command and that release's defaults, such as --max-tokens 128";
 
-    /** With this many pieces, the share of rows in the sample stays near the share of pieces. */
-    private static final int MIN_PIECES = 128;
-
     /** A row's entry in a set or an index by hash. */
     private static final int INDEX_BYTES = 128;
 
@@ -146,7 +143,7 @@ public record FeatureTraining(
         }
         workflow.listener().status("buying the features");
         try (Session session = options.settings().get(TrainOption.GATEWAY).get()) {
-            SoldWork work = work(encoder, rows);
+            SoldWork work = work(encoder);
             requireNoOtherPurchase(session, work, rows);
             PurchaseSummary purchase = new BatchPurchase(session, order, workflow.listener()::relay)
                     .buyRows(work, rows, bought -> FeatureFile.write(file, bought));
@@ -181,13 +178,12 @@ public record FeatureTraining(
         return Hash.of(digest.digest());
     }
 
-    private SoldWork work(BaseFunctions.Encoder encoder, RowSpool rows) {
+    private SoldWork work(BaseFunctions.Encoder encoder) {
         var model = (MarketFunction.Model) encoder.local().function();
         BlobSource blobs = encoder.local().blobs();
         int threads = options.settings().get(TrainOption.THREADS);
-        int maxRows = (int) Math.max(FIRST_ROWS, Math.min(Pieces.MAX_ROWS, rows.count() / MIN_PIECES));
         var format = new FramedPieces(
-                new PieceFormat.Sizes(FIRST_ROWS, 1, maxRows, maxRows, FramedPieces.MAX_BYTES),
+                new PieceFormat.Sizes(FIRST_ROWS, 1, Pieces.MAX_ROWS, Pieces.MAX_ROWS, FramedPieces.MAX_BYTES),
                 PieceFormat.Unit.ROW,
                 output -> PieceRows.floats(output)
                         .filter(values -> values.length == encoder.width())
