@@ -292,6 +292,11 @@ class RowBuyerTest {
         }
 
         @Override
+        public void followChallenge(long request) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public String challengeCommand(long request) {
             return "market challenge";
         }
