@@ -7,6 +7,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.codec.EntryCodec;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +37,9 @@ import java.util.stream.Stream;
 public final class BlobPruner {
     /** The logs are read again after this many blobs, so that a decision rests on recent references. */
     private static final int BATCH = 256;
+
+    /** By how much the clock of the node that took an upload may be ahead of the market's host. */
+    private static final long SLACK_MILLIS = 60_000;
 
     /** Of each table of a market's state. */
     private static final int PAGE_ROWS = 1_000;
@@ -86,7 +91,7 @@ public final class BlobPruner {
                 pruned += prune(due.get());
             }
         }
-        return pruned + pruneUnneeded() + prunePayloads(nowMillis) + pruneTemporary(nowMillis);
+        return pruned + pruneUnneeded(nowMillis) + prunePayloads(nowMillis) + pruneTemporary(nowMillis);
     }
 
     /** RETAIN-13. It lags by one sweep, so that a command can follow its upload however short the retention time is. */
@@ -121,7 +126,12 @@ public final class BlobPruner {
                 if (named + payloads.times().payloadMillis() <= nowMillis
                         && isFinal(markets.computeIfAbsent(payload.market(), this::market), payload.request())
                         && await(blobs.hasExpired(named, named))) {
-                    count += release(payload.holder(), payload.blob(), payload.dueMillis()) ? 1 : 0;
+                    count += release(
+                                    payload.holder(),
+                                    payload.blob(),
+                                    Math.min(payload.dueMillis(), named + SLACK_MILLIS))
+                            ? 1
+                            : 0;
                     payloads.remove(payload);
                 }
             }
@@ -131,7 +141,7 @@ public final class BlobPruner {
     }
 
     /** RETAIN-14. Nothing is indexed while the requests are chosen, so each market's state is newer than all of them. */
-    private long pruneUnneeded() {
+    private long pruneUnneeded(long nowMillis) {
         Map<ProcessId, MarketState> markets = new HashMap<>();
         List<MarketPayloads.Request> done = new ArrayList<>();
         for (var batch = payloads.unneeded("", BATCH);
@@ -140,6 +150,7 @@ public final class BlobPruner {
             batch.stream()
                     .filter(request ->
                             isFinal(markets.computeIfAbsent(request.market(), this::market), request.number()))
+                    .filter(request -> isPastRepeats(request, Tables.at(markets, request.market()), nowMillis))
                     .forEach(done::add);
         }
         long count = 0;
@@ -149,12 +160,26 @@ public final class BlobPruner {
                 indexer.catchUp();
             }
             for (MarketPayloads.Named payload : payloads.of(done.get(i))) {
-                count += release(payload.holder(), payload.blob(), PrunableBlobs.UNNEEDED) ? 1 : 0;
+                long uploadedBy = payload.namedMillis() + slackMillis(Tables.at(markets, payload.market()));
+                count += release(payload.holder(), payload.blob(), uploadedBy, blobs::pruneEarly) ? 1 : 0;
                 payloads.remove(payload);
             }
             payloads.finish(done.get(i));
         }
         return count;
+    }
+
+    /**
+     * A repeated request gets the same encrypted answer, so a buyer can make a provider upload a blob again. Only uploads from about the time
+     * of the entry are released, and only once any request that caused one is over, and so holds the blob itself.
+     */
+    private boolean isPastRepeats(MarketPayloads.Request request, MarketState market, long nowMillis) {
+        long waitMillis = slackMillis(market) + market.terms().orElseThrow().answerMillis();
+        return payloads.of(request).stream().allMatch(payload -> payload.namedMillis() + waitMillis <= nowMillis);
+    }
+
+    private static long slackMillis(MarketState market) {
+        return Math.min(SLACK_MILLIS, market.terms().orElseThrow().answerMillis());
     }
 
     private MarketState market(ProcessId id) {
@@ -170,8 +195,16 @@ public final class BlobPruner {
 
     /** Ends one hold, and returns whether the blob is pruned. */
     private boolean release(ProcessId holder, BlobId blob, long uploadedByMillis) {
+        return release(holder, blob, uploadedByMillis, blobs::prune);
+    }
+
+    private boolean release(
+            ProcessId holder,
+            BlobId blob,
+            long uploadedByMillis,
+            BiFunction<BlobId, Map<Identity, Long>, CompletionStage<Boolean>> prune) {
         Map<Identity, Long> released = references.release(holder, blob, uploadedByMillis);
-        boolean pruned = !released.isEmpty() && await(blobs.prune(blob, released));
+        boolean pruned = !released.isEmpty() && await(prune.apply(blob, released));
         references.finish(holder, blob, pruned);
         return pruned;
     }

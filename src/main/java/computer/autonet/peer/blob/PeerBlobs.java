@@ -264,7 +264,12 @@ public final class PeerBlobs implements Blobs, PrunableBlobs {
     /** On every member. Each must answer, because it may know of an upload that the others do not. */
     @Override
     public CompletionStage<Boolean> prune(BlobId id, Map<Identity, Long> released) {
-        return ifAllReachable(() -> uploads.prune(id, released, peers(id)));
+        return ifAllReachable(() -> uploads.prune(id, () -> uploads.ledger().prune(id, released), peers(id)));
+    }
+
+    @Override
+    public CompletionStage<Boolean> pruneEarly(BlobId id, Map<Identity, Long> released) {
+        return ifAllReachable(() -> uploads.prune(id, () -> uploads.ledger().pruneEarly(id, released), peers(id)));
     }
 
     @Override

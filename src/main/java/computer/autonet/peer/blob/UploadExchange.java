@@ -1,14 +1,13 @@
 package computer.autonet.peer.blob;
 
 import computer.autonet.base.BlobId;
-import computer.autonet.base.Identity;
 import computer.autonet.port.BlobException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
@@ -60,9 +59,10 @@ record UploadExchange(ActorSystem<?> system, UploadLedger ledger) {
     }
 
     /** Collects the peers' records, decides, and sends them the result. */
-    CompletionStage<Boolean> prune(BlobId id, Map<Identity, Long> released, List<ActorRef<KeeperRequest>> peers) {
+    CompletionStage<Boolean> prune(
+            BlobId id, Supplier<CompletionStage<Boolean>> decide, List<ActorRef<KeeperRequest>> peers) {
         return withAll(peers, id)
-                .thenCompose(collected -> ledger.prune(id, released))
+                .thenCompose(collected -> decide.get())
                 .thenCompose(pruned -> pruned
                         ? withAll(peers, id).thenCompose(sent -> isPruned(id))
                         : CompletableFuture.completedFuture(false));

@@ -75,7 +75,13 @@ public final class UploadLedger implements PrunableBlobs {
     /** Of this node alone. */
     @Override
     public CompletionStage<Boolean> prune(BlobId id, Map<Identity, Long> released) {
-        return update(id, known -> known.release(released)).thenApply(UploadRecord::isPruned);
+        return update(id, known -> known.release(released, false)).thenApply(UploadRecord::isPruned);
+    }
+
+    /** Of this node alone. */
+    @Override
+    public CompletionStage<Boolean> pruneEarly(BlobId id, Map<Identity, Long> released) {
+        return update(id, known -> known.release(released, true)).thenApply(UploadRecord::isPruned);
     }
 
     /** RETAIN-12: this node may have been away when a deletion was decided, and hosts of release 0.4 ask nobody. */

@@ -2,7 +2,6 @@ package computer.autonet.peer.blob;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
-import computer.autonet.port.storage.PrunableBlobs;
 import computer.autonet.port.storage.TemporaryUploads;
 import java.util.HashMap;
 import java.util.List;
@@ -42,9 +41,8 @@ record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
                     (early && millis == latest) || (other.early && other.millis == latest));
         }
 
-        Stamp released(long untilMillis) {
-            boolean unneeded = untilMillis == PrunableBlobs.UNNEEDED;
-            return (unneeded ? temporary : millis <= untilMillis)
+        Stamp released(long untilMillis, boolean unneeded) {
+            return millis <= untilMillis && (temporary || !unneeded)
                     ? new Stamp(millis, true, temporary, early || unneeded)
                     : this;
         }
@@ -85,9 +83,9 @@ record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
     }
 
     /** The pruned record if these times cover every upload, and otherwise this one. */
-    UploadRecord release(Map<Identity, Long> released) {
+    UploadRecord release(Map<Identity, Long> released, boolean early) {
         Map<Identity, Stamp> all = new HashMap<>(uploads);
-        all.replaceAll((uploader, stamp) -> stamp.released(released.getOrDefault(uploader, Long.MIN_VALUE)));
+        all.replaceAll((uploader, stamp) -> stamp.released(released.getOrDefault(uploader, Long.MIN_VALUE), early));
         var result = new UploadRecord(permanent, all);
         return result.isPruned() ? result : this;
     }

@@ -7,9 +7,6 @@ import java.util.concurrent.CompletionStage;
 
 /** Whole blobs that can be deleted once no uploader needs them. */
 public interface PrunableBlobs {
-    /** As a time for {@link #prune}: releases a temporary upload before its retention time, and no other upload (RETAIN-14). */
-    long UNNEEDED = Long.MAX_VALUE;
-
     /** Whether such a project has expired on every node, by that node's retention time and clock (RETAIN-12). Fails if one does not answer. */
     CompletionStage<Boolean> hasExpired(long createdMillis, long settledMillis);
 
@@ -20,4 +17,9 @@ public interface PrunableBlobs {
      * @return whether the blob is pruned
      */
     CompletionStage<Boolean> prune(BlobId id, Map<Identity, Long> released);
+
+    /** The same before the retention time, which no node then insists on. It releases only temporary uploads (RETAIN-14). */
+    default CompletionStage<Boolean> pruneEarly(BlobId id, Map<Identity, Long> released) {
+        return prune(id, released);
+    }
 }

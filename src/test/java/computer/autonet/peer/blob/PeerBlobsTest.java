@@ -10,7 +10,6 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.port.BlobException;
-import computer.autonet.port.storage.PrunableBlobs;
 import computer.autonet.testkit.MemoryIndex;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TestSystems;
@@ -523,9 +522,9 @@ class PeerBlobsTest {
                             .runWith(JavaFlowSupport.Sink.asPublisher(AsPublisher.WITHOUT_FANOUT), one.system)));
             assertThat(held(two)).containsExactlyInAnyOrder(ordinary, payload);
 
-            Map<Identity, Long> released = Map.of(alice, PrunableBlobs.UNNEEDED);
-            assertThat(await(two.blobs.prune(ordinary, released))).isFalse();
-            assertThat(await(two.blobs.prune(payload, released))).isTrue();
+            Map<Identity, Long> released = Map.of(alice, LATER);
+            assertThat(await(two.blobs.pruneEarly(ordinary, released))).isFalse();
+            assertThat(await(two.blobs.pruneEarly(payload, released))).isTrue();
             assertThat(List.of(held(one), held(two))).containsOnly(List.of(ordinary));
         }
     }

@@ -6,7 +6,6 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.engine.work.Town;
-import computer.autonet.port.storage.PrunableBlobs;
 import computer.autonet.port.storage.RetentionTimes;
 import computer.autonet.port.storage.TemporaryUploads;
 import computer.autonet.testkit.HeldBlobs;
@@ -65,7 +64,7 @@ class UploadLedgerTest {
     @Test
     void retain05AnUploadSurvivesADeletionThatWasDecidedBeforeIt() {
         upload(ALICE);
-        UploadRecord deletion = Town.get(ledger.read(ID)).release(Map.of(ALICE, 100L));
+        UploadRecord deletion = Town.get(ledger.read(ID)).release(Map.of(ALICE, 100L), false);
         assertThat(deletion.isPruned()).isTrue();
         upload(ALICE);
         now = 1_000;
@@ -95,7 +94,7 @@ class UploadLedgerTest {
     @Test
     void retain12APeersDeletionWaitsForThisNodesTime() {
         upload(ALICE);
-        UploadRecord deletion = Town.get(ledger.read(ID)).release(Map.of(ALICE, 100L));
+        UploadRecord deletion = Town.get(ledger.read(ID)).release(Map.of(ALICE, 100L), false);
         now = 129;
         assertThat(Town.get(ledger.merge(ID, deletion)).isPruned()).isFalse();
         assertThat(Town.get(disk.has(ID))).isTrue();
@@ -117,7 +116,17 @@ class UploadLedgerTest {
     @Test
     void retain14OnlyATemporaryUploadIsReleasedEarly() {
         upload(ALICE);
-        assertThat(survives(Map.of(ALICE, PrunableBlobs.UNNEEDED))).isTrue();
+        assertThat(Town.get(ledger.pruneEarly(ID, Map.of(ALICE, 100L)))).isFalse();
+    }
+
+    @Test
+    void retain14AnAnswerThatIsUploadedAgainSurvivesTheReleaseOfItsFirstRequest() {
+        Town.get(ledger.uploading(ID, ALICE, true));
+        store();
+        now = 200;
+        Town.get(ledger.uploading(ID, ALICE, true));
+        assertThat(Town.get(ledger.pruneEarly(ID, Map.of(ALICE, 199L)))).isFalse();
+        assertThat(Town.get(ledger.pruneEarly(ID, Map.of(ALICE, 200L)))).isTrue();
     }
 
     @ParameterizedTest
@@ -129,7 +138,7 @@ class UploadLedgerTest {
         Town.get(byDefault.uploading(ID, ALICE, true));
         store();
         var deletion = UploadRecord.decode(Town.get(byDefault.read(ID))
-                .release(Map.of(ALICE, unneeded ? PrunableBlobs.UNNEEDED : 100L))
+                .release(Map.of(ALICE, 100L), unneeded)
                 .encode());
         now += Duration.ofDays(30).toMillis() - 1;
         Town.get(byDefault.merge(ID, deletion));
@@ -144,8 +153,7 @@ class UploadLedgerTest {
     void retain01ByDefaultAPayloadFromBeforeTheRecordsStays() {
         store();
         var byDefault = new UploadLedger(rows, disk, Duration.ZERO, () -> Instant.ofEpochMilli(now), Runnable::run);
-        assertThat(Town.get(byDefault.prune(ID, Map.of(ALICE, PrunableBlobs.UNNEEDED))))
-                .isFalse();
+        assertThat(Town.get(byDefault.pruneEarly(ID, Map.of(ALICE, 100L)))).isFalse();
         assertThat(Town.get(disk.has(ID))).isTrue();
     }
 

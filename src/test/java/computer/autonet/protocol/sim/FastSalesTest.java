@@ -44,6 +44,7 @@ class FastSalesTest {
         var sim = SimulatedMarket.ofFunction(1);
         Set<BlobId> pruned = new HashSet<>();
         var rows = new MemoryIndex();
+        long named = sim.workshop.world.nowMillis();
         var pruner = new BlobPruner(
                 sim.market.client(),
                 rows,
@@ -55,6 +56,9 @@ class FastSalesTest {
 
                     @Override
                     public CompletionStage<Boolean> prune(BlobId id, Map<Identity, Long> released) {
+                        assertThat(released.values())
+                                .as("no later upload is released")
+                                .allMatch(millis -> millis <= named + 300_000);
                         return CompletableFuture.completedFuture(pruned.add(id));
                     }
                 },
@@ -81,6 +85,9 @@ class FastSalesTest {
         long strangersTab =
                 MarketBuyer.open(sim.market, key(0), Amount.ofTokens(1)).tab();
         sim.market.submit(key(0), new MarketCommand.Acknowledge(strangersTab, List.of(unread)));
+        pruner.sweep();
+        assertThat(pruned).as("while a repeated request could be pending").isEmpty();
+        sim.workshop.pass(360_000);
         pruner.sweep();
         assertThat(pruned).as("within the window").containsExactly(declined);
 
