@@ -101,7 +101,7 @@ class BatchCompletionsTest {
 
     private static JsonNode withoutIds(JsonNode json) {
         if (json instanceof ObjectNode object) {
-            object.remove(List.of("id", "call_id", "created", "created_at"));
+            object.remove(List.of("id", "call_id", "model", "created", "created_at"));
         }
         json.forEach(BatchCompletionsTest::withoutIds);
         return json;
