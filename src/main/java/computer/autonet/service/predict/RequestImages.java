@@ -49,7 +49,7 @@ public final class RequestImages {
                                     note -> notes.accept(note.replace(file.toString(), name)),
                                     batch -> IntStream.range(0, batch.inputs().count())
                                             .forEach(k -> samples.add(
-                                                    PaidPredictions.pixels(RemoteModel.sample(batch.inputs(), k)))));
+                                                    SampleJson.pixels(RemoteModel.sample(batch.inputs(), k)))));
                 } catch (DataFileException e) {
                     throw CliException.users("INPUT_INVALID", e.problem().replace(file.toString(), name), e.remedy());
                 }

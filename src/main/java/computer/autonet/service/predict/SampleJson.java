@@ -18,9 +18,17 @@ public record SampleJson(ModelDefinition model) {
 
     public JsonNode input(Sample sample) {
         if (model instanceof ModelManifest && model.schema().input() instanceof ExampleSchema.Pixels) {
-            return PaidPredictions.pixels(sample);
+            return pixels(sample);
         }
         return MarketJson.object().putPOJO("values", sample.getValuesList()).putPOJO("codes", sample.getCodesList());
+    }
+
+    static JsonNode pixels(Sample image) {
+        byte[] pixels = new byte[image.getValuesCount()];
+        for (int i = 0; i < pixels.length; i++) {
+            pixels[i] = (byte) Math.round(image.getValues(i) * 255);
+        }
+        return MarketJson.object().put("pixels", pixels);
     }
 
     /** For each input the probabilities, the embedding or the one value; empty if the answer is malformed. */

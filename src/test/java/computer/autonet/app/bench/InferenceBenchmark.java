@@ -1,11 +1,14 @@
 package computer.autonet.app.bench;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.app.demo.LocalMarket;
 import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Timer;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.codec.Ids;
+import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.mlp.MlpFamily;
 import computer.autonet.port.training.EncodedExamples;
@@ -14,8 +17,8 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.service.node.NodeConfig;
-import computer.autonet.service.predict.PaidPredictions;
 import computer.autonet.service.predict.RemoteModel;
+import computer.autonet.service.predict.SampleJson;
 import computer.autonet.v1.InferRequest;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -32,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** The processor time of paid against free inference, and the heap over many requests. Node, provider and buyer share this JVM. */
@@ -79,7 +83,7 @@ final class InferenceBenchmark implements Benchmark {
         ModelFamily.Design design = TrainingWorkloads.encoder();
         try (LocalMarket local = start(folder, design, Duration.ofMinutes(5));
                 MarketBuyer buyer = buyer(local)) {
-            var paid = new PaidPredictions(design.manifest(), buyer, buyer::ask);
+            Consumer<EncodedExamples> paid = inputs -> predict(new SampleJson(design.manifest()), buyer, inputs);
             var project = Ids.toProto(local.market().terms().project());
             int pairs = 3 * seconds;
             long freeNanos = 0;
@@ -98,7 +102,7 @@ final class InferenceBenchmark implements Benchmark {
                         .toCompletableFuture()
                         .join();
                 long middle = TrainingBenchmark.processorNanos();
-                var unused = paid.predict(batch);
+                paid.accept(batch);
                 if (pair >= 0) {
                     freeNanos += middle - start;
                     paidNanos += TrainingBenchmark.processorNanos() - middle;
@@ -119,7 +123,7 @@ final class InferenceBenchmark implements Benchmark {
         // An answer stays in memory until it is paid, so the times are short compared with the run.
         try (LocalMarket local = start(folder, design, Duration.ofSeconds(10));
                 MarketBuyer buyer = buyer(local)) {
-            var paid = new PaidPredictions(design.manifest(), buyer, buyer::ask);
+            Consumer<EncodedExamples> paid = inputs -> predict(new SampleJson(design.manifest()), buyer, inputs);
             List<Double> heap = new ArrayList<>();
             var retries = new AtomicInteger();
             long start = TrainingBenchmark.processorNanos();
@@ -164,11 +168,20 @@ final class InferenceBenchmark implements Benchmark {
         }
     }
 
+    private static void predict(SampleJson json, MarketBuyer buyer, EncodedExamples inputs) {
+        List<JsonNode> samples = IntStream.range(0, inputs.count())
+                .mapToObj(i -> json.input(RemoteModel.sample(inputs, i)))
+                .toList();
+        Bytes request = MarketJson.write(MarketJson.object().putPOJO("samples", samples));
+        var unused = json.outputs(buyer.ask(request.toArray(), samples.size()).output(), samples.size())
+                .orElseThrow();
+    }
+
     /** Returns the number of retries. */
-    private static int buy(LocalMarket local, PaidPredictions paid, EncodedExamples row) {
+    private static int buy(LocalMarket local, Consumer<EncodedExamples> paid, EncodedExamples row) {
         for (int attempt = 1; ; attempt++) {
             try {
-                var unused = paid.predict(row);
+                paid.accept(row);
                 return attempt - 1;
             } catch (RefusedException e) {
                 if (!TRANSIENT.contains(e.code()) || attempt == MAX_ATTEMPTS) {
