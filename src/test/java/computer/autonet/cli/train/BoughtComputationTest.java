@@ -81,9 +81,7 @@ class BoughtComputationTest {
         assertThat(features.get("rows").asInt()).isEqualTo(600);
         assertThat(features.get("computedHere").asInt()).isZero();
         assertThat(features.get("reads").asInt()).isGreaterThanOrEqualTo(600);
-        assertThat(features.get("checked").asInt() + features.get("repeated").asInt())
-                .as("further passes")
-                .isBetween(1, 90);
+        assertThat(features.get("checked").asInt()).as("the default sample").isBetween(30, 599);
         assertThat(folder.resolve("bought/README.md"))
                 .content()
                 .contains("the owner recomputed " + features.get("checked"));
