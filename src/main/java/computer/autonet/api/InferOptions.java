@@ -219,6 +219,18 @@ public final class InferOptions {
         return with(next -> next.encoder = next.encoder.withTruncate(enabled));
     }
 
+    /** Splits a table's long cells into passages that the model reads whole, as documents always are. Each gets a row. */
+    public InferOptions split() {
+        return with(next -> next.encoder = next.encoder.withSplit(
+                new EncoderSettings.Split(true, next.encoder.split().tokens())));
+    }
+
+    /** As {@link #split}, into passages of at most this many tokens. Default: as many as the model reads. */
+    public InferOptions splitTokens(int count) {
+        return with(
+                next -> next.encoder = next.encoder.withSplit(new EncoderSettings.Split(true, OptionalInt.of(count))));
+    }
+
     /** Lets a model with one score read each text alone, without a query. */
     public InferOptions noQuery() {
         return with(next -> next.encoder = next.encoder.withoutQuery());

@@ -12,8 +12,16 @@ import picocli.CommandLine.Option;
 /** The flags for pretrained encoders that {@code predict} and {@code infer} share. */
 @Topic("Encoders")
 public final class EncoderFlags {
-    public static final List<String> NAMES =
-            List.of("--query", "--no-query", "--truncate", "--prefix", "--dimensions", "--normalize", "--no-normalize");
+    public static final List<String> NAMES = List.of(
+            "--query",
+            "--no-query",
+            "--truncate",
+            "--prefix",
+            "--dimensions",
+            "--normalize",
+            "--no-normalize",
+            "--split",
+            "--split-tokens");
 
     @Option(
             names = "--query",
@@ -29,6 +37,19 @@ public final class EncoderFlags {
             names = "--truncate",
             description = "Accept that only the start of a long text is read. Its row then gets no warning.")
     boolean truncate;
+
+    @Option(
+            names = "--split",
+            description =
+                    "Split long cells into passages that the model reads whole, as documents are. Each gets a row.")
+    boolean split;
+
+    @Option(
+            names = "--split-tokens",
+            paramLabel = "N",
+            description = "Split into passages of at most N tokens. Default: as many as the model reads.")
+    @Nullable
+    Integer splitTokens;
 
     @Option(
             names = "--prefix",
@@ -63,7 +84,9 @@ public final class EncoderFlags {
                 dimensions == null ? OptionalInt.empty() : OptionalInt.of(dimensions),
                 unitLengths || keepLengths ? Optional.of(unitLengths) : Optional.empty(),
                 truncate,
-                alone);
+                alone,
+                new EncoderSettings.Split(
+                        split, splitTokens == null ? OptionalInt.empty() : OptionalInt.of(splitTokens)));
     }
 
     public boolean anyGiven() {

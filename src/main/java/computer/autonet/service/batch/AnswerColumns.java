@@ -137,7 +137,7 @@ final class AnswerColumns implements ResultLayout {
                 .findFirst()
                 .ifPresent(answer -> counts.add(
                         InputCounts.Kind.CUT_ANSWER,
-                        line.origin(),
+                        line.location(),
                         "the answer is cut" + consequence,
                         answer.isMissingNode()
                                 ? "its schema or choices take too much work to follow, so simplify them"

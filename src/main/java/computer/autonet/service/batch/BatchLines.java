@@ -12,6 +12,7 @@ import computer.autonet.engine.batch.BatchRow;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.FileOptions;
+import computer.autonet.ml.data.document.Passage;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TextLines;
 import computer.autonet.ml.inference.MarketJson;
@@ -135,7 +136,7 @@ final class BatchLines {
                 } catch (CodedException e) {
                     read = Rows.failed(e);
                 }
-                add(request, number, kept, read, rows, lines);
+                add(request, number, kept, Optional.empty(), read, rows, lines);
             });
         } catch (UncheckedIOException e) {
             throw CliException.io("FILE_NOT_WRITTEN", temporary, Objects.requireNonNull(e.getCause()));
@@ -146,22 +147,30 @@ final class BatchLines {
 
     /** Adds any input of a file. An error ends the job unless it keeps going. */
     static void add(
-            FileRequest request, long number, Map<String, String> kept, Rows read, RowSpool rows, InputLines lines) {
+            FileRequest request,
+            long number,
+            Map<String, String> kept,
+            Optional<Passage> passage,
+            Rows read,
+            RowSpool rows,
+            InputLines lines) {
+        var line = new InputLines.Line(
+                Long.toString(number),
+                "",
+                kept,
+                read.rows.size(),
+                read.error.map(InputLines::message).orElse(""),
+                String.join("; ", read.warnings),
+                passage);
         // A fault of the model, such as a missing chat template, is not one of the row.
         if (read.error.filter(error -> error.code().startsWith("MODEL_")).isPresent()) {
             throw read.error.get();
         }
         if (read.error.isPresent() && !request.keepGoing()) {
-            throw FileInference.badRow(request, "line " + number, read.error.get());
+            throw FileInference.badRow(request, line.place(), read.error.get());
         }
         read.rows.forEach(rows::add);
-        lines.add(new InputLines.Line(
-                        Long.toString(number),
-                        "",
-                        kept,
-                        read.rows.size(),
-                        read.error.map(InputLines::message).orElse(""))
-                .withWarning(String.join("; ", read.warnings)));
+        lines.add(line);
     }
 
     private static String requireWhole(String text, boolean whole) {

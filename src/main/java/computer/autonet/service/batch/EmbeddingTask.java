@@ -52,6 +52,7 @@ final class EmbeddingTask implements FileTask, ResultLayout {
     private final OptionalInt dimensions;
     private final Optional<NearestChoice> nearest;
     private boolean batchLines;
+    private boolean passages;
 
     EmbeddingTask(JobModel model, FileRequest request, Consumer<String> progress) {
         this.model = model;
@@ -135,6 +136,7 @@ final class EmbeddingTask implements FileTask, ResultLayout {
     @Override
     public Optional<Earlier> earlier() {
         if (nearest.isPresent()
+                || passages
                 || normalizes()
                 || model.published()
                 || request.encoder().normalize().isPresent()) {
@@ -182,18 +184,26 @@ final class EmbeddingTask implements FileTask, ResultLayout {
                                             .texts()));
                     return;
                 }
-                reader.readRows(file, EncoderInputs.Pairs.NEVER, prefix, input -> {}, (row, tokens) -> {
-                    List<String> warnings = tokens.get().warnings();
-                    List<BatchRow> own = nearest.isPresent()
-                            ? nearest.get().textsOf(row.text()).stream()
-                                    .map(this::row)
-                                    .toList()
-                            : List.of(row(row.text()));
-                    var read = BatchLines.Rows.of(own, warnings);
-                    BatchLines.add(request, row.line(), row.kept(), read, rows, lines);
-                });
+                reader.readRows(
+                        file,
+                        Integer.MAX_VALUE,
+                        lines,
+                        EncoderInputs.Pairs.NEVER,
+                        prefix,
+                        input -> {},
+                        (row, tokens) -> {
+                            List<String> warnings = tokens.get().warnings();
+                            List<BatchRow> own = nearest.isPresent()
+                                    ? nearest.get().textsOf(row.text()).stream()
+                                            .map(this::row)
+                                            .toList()
+                                    : List.of(row(row.text()));
+                            var read = BatchLines.Rows.of(own, warnings);
+                            BatchLines.add(request, row.line(), row.kept(), row.passage(), read, rows, lines);
+                        });
             });
         }
+        passages = lines.hasPassages();
     }
 
     private BatchLines.Rows rows(EncoderReader reader, long line, List<String> texts) {

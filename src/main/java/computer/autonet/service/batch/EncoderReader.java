@@ -2,7 +2,9 @@ package computer.autonet.service.batch;
 
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.dataset.EncoderInputs;
+import computer.autonet.ml.data.dataset.PassageInputs;
 import computer.autonet.ml.data.dataset.TextInputs;
+import computer.autonet.ml.data.document.Passage;
 import computer.autonet.ml.data.text.InputTokenizer;
 import computer.autonet.port.market.TokenRows;
 import computer.autonet.port.training.DataFileException;
@@ -33,6 +35,9 @@ final class EncoderReader implements AutoCloseable {
     /** Empty if the model's files are not at hand. */
     private final Optional<InputTokenizer> tokenizer;
 
+    /** Known once the input is open. */
+    private Optional<PassageInputs> passages = Optional.empty();
+
     EncoderReader(
             FileRequest request,
             Optional<InputTokenizer> tokenizer,
@@ -49,7 +54,10 @@ final class EncoderReader implements AutoCloseable {
     /** Opens the input. With --keep-going, a row that cannot be parsed becomes a line with an error. */
     void open(InputLines lines, Consumer<DataFile> reader) {
         try {
-            TextInputs.open(request.input(), InputLines.sink(request.keepGoing(), progress, lines::add), reader);
+            TextInputs.open(request.input(), InputLines.sink(request.keepGoing(), progress, lines::add), file -> {
+                passages = request.passages(file);
+                reader.accept(file);
+            });
         } catch (DataFileException e) {
             throw Predictor.inputError(e);
         }
@@ -59,25 +67,55 @@ final class EncoderReader implements AutoCloseable {
     }
 
     boolean hasBatchLines(DataFile file) {
-        return request.input().text().isEmpty() && request.encoder().query().isEmpty() && BatchLines.areIn(file);
+        return passages.isEmpty()
+                && request.input().text().isEmpty()
+                && request.encoder().query().isEmpty()
+                && BatchLines.areIn(file);
     }
 
-    /** Passes on each row of a table or a text file, with a function that gives its tokens as {@link #tokenize} does. */
+    /**
+     * Passes on each row of a table or a text file, or each passage, with a function that gives its tokens as {@link #tokenize} does.
+     *
+     * @param positions the most tokens that the model reads at once
+     * @param lines gets the documents and cells that cannot be read
+     */
     void readRows(
             DataFile file,
+            int positions,
+            InputLines lines,
             EncoderInputs.Pairs pairs,
             String prefix,
             Consumer<TokenRows.Input> check,
             BiConsumer<EncoderInputs.Row, Supplier<Tokens>> rows) {
-        EncoderInputs.read(file, request.input(), pairs, request.encoder().query(), batch -> {
+        Consumer<List<EncoderInputs.Row>> batches = batch -> {
             List<InputTokenizer.Tokenized> all =
                     encode(batch.stream().map(row -> new InputTokenizer.Text(row.query(), prefix + row.text())));
             for (int i = 0; i < batch.size(); i++) {
                 EncoderInputs.Row row = batch.get(i);
                 List<InputTokenizer.Tokenized> own = all.isEmpty() ? all : all.subList(i, i + 1);
-                rows.accept(row, () -> count(row.line(), row.query(), List.of(row.text()), own, check));
+                String origin = Passage.locate(row.passage(), row.line());
+                rows.accept(row, () -> count(origin, row.query(), List.of(row.text()), own, check));
             }
-        });
+        };
+        Optional<String> query = request.encoder().query();
+        if (passages.isEmpty()) {
+            EncoderInputs.read(file, request.input(), pairs, query, batches);
+            return;
+        }
+        FileRequest.refuseIf(
+                tokenizer.isEmpty(),
+                "texts cannot be split without the model's tokenizer",
+                "give a table of short texts");
+        InputTokenizer known = tokenizer.orElseThrow();
+        passages.get()
+                .read(
+                        pairs,
+                        query,
+                        file.options().verbatim(),
+                        (context, text) ->
+                                known.readsWhole(new InputTokenizer.Text(context.query(), prefix + text), positions)
+                                        && request.encoder().split().allows(() -> known.ownTokens(text)),
+                        new PassageInputs.Sink(batches, lines::addRejected));
     }
 
     /**
@@ -90,7 +128,7 @@ final class EncoderReader implements AutoCloseable {
             long line, Optional<String> query, String prefix, List<String> texts, Consumer<TokenRows.Input> check) {
         List<InputTokenizer.Tokenized> tokenized =
                 encode(texts.stream().map(text -> new InputTokenizer.Text(query, prefix + text)));
-        return count(line, query, texts, tokenized, check);
+        return count(Long.toString(line), query, texts, tokenized, check);
     }
 
     private List<InputTokenizer.Tokenized> encode(Stream<InputTokenizer.Text> texts) {
@@ -98,7 +136,7 @@ final class EncoderReader implements AutoCloseable {
     }
 
     private Tokens count(
-            long line,
+            String origin,
             Optional<String> query,
             List<String> texts,
             List<InputTokenizer.Tokenized> tokenized,
@@ -116,7 +154,7 @@ final class EncoderReader implements AutoCloseable {
         for (String text : texts) {
             blank |= text.isBlank();
         }
-        String origin = Long.toString(line);
+
         List<String> warnings = new ArrayList<>();
         if (blank) {
             counts.mark(
@@ -134,7 +172,7 @@ final class EncoderReader implements AutoCloseable {
                     (texts.size() > 1 ? "a " : "the ") + (query.isPresent() ? "pair" : "text")
                             + " is cut to the model's "
                             + tokenizer.orElseThrow().maxTokens() + " tokens",
-                    "split long texts",
+                    passages.isEmpty() ? "split long texts with --split" : "shorten the query or the prefix",
                     marksCuts ? warnings : new ArrayList<>());
         }
         if (unreadable) {

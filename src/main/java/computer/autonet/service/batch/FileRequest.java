@@ -1,10 +1,13 @@
 package computer.autonet.service.batch;
 
+import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.dataset.PassageInputs;
 import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.service.output.ResultFormat;
 import computer.autonet.service.predict.PredictionOutput;
 import computer.autonet.service.predict.Samples;
 import computer.autonet.terminal.CliException;
@@ -55,6 +58,18 @@ public record FileRequest(
         return output.errors();
     }
 
+    /** Empty unless the opened input has documents, or is to be split. */
+    Optional<PassageInputs> passages(DataFile file) {
+        Optional<PassageInputs> found =
+                PassageInputs.of(file, input, encoder.split().cells(), output.out());
+        refuseIf(
+                found.filter(passages -> !passages.hasDocuments()).isPresent() && BatchLines.areIn(file),
+                "--split does not apply to batch lines",
+                "give a table of texts");
+        found.flatMap(any -> output.out()).ifPresent(ResultFormat::requirePassages);
+        return found;
+    }
+
     FileTask task(JobModel model, Consumer<String> progress) {
         refuseIf(
                 !model.generates() && prompts.needsLanguageModel(),
@@ -67,6 +82,13 @@ public record FileRequest(
                 "--choices needs a language model or an embedding model",
                 "use one such as sentence-transformers/all-MiniLM-L6-v2, or leave out --choices");
         requireEncoderSettings(model, head, embedsTexts);
+        refuseIf(
+                encoder.split().cells()
+                        && !model.generates()
+                        && !embedsTexts
+                        && head.filter(kind -> kind != PretrainedHead.IMAGE).isEmpty(),
+                "--split needs a pretrained text encoder, a language model, or --embed",
+                "leave it out");
         if (model.definition() instanceof ModelSpec spec) {
             refuseIf(
                     builtIn.isEmpty() || keepGoing(),

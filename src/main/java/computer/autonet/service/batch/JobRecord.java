@@ -43,6 +43,10 @@ public final class JobRecord {
         encoder.prefix().ifPresent(value -> json.put("prefix", value));
         encoder.dimensions().ifPresent(value -> json.put("dimensions", value));
         encoder.normalize().ifPresent(value -> json.put("normalize", value));
+        if (encoder.split().cells()) {
+            json.put("split", true);
+        }
+        encoder.split().tokens().ifPresent(value -> json.put("split_tokens", value));
         prompts.chat().ifPresent(value -> json.put("chat", value));
         prompts.system().ifPresent(value -> json.put("system", value));
         prompts.template().ifPresent(value -> json.put("template", value));
@@ -102,12 +106,11 @@ public final class JobRecord {
                 new EncoderSettings(
                         text(json, "query"),
                         text(json, "prefix"),
-                        json.has("dimensions")
-                                ? OptionalInt.of(json.get("dimensions").asInt())
-                                : OptionalInt.empty(),
+                        number(json, "dimensions"),
                         flag(json, "normalize"),
                         json.path("truncate").asBoolean(),
-                        json.path("no_query").asBoolean()));
+                        json.path("no_query").asBoolean(),
+                        new EncoderSettings.Split(json.path("split").asBoolean(), number(json, "split_tokens"))));
     }
 
     private static GenerationSettings generation(JsonNode json) {
@@ -132,6 +135,10 @@ public final class JobRecord {
 
     private static Optional<String> text(JsonNode json, String key) {
         return Optional.ofNullable(json.get(key)).map(JsonNode::asText);
+    }
+
+    private static OptionalInt number(JsonNode json, String key) {
+        return json.has(key) ? OptionalInt.of(json.get(key).asInt()) : OptionalInt.empty();
     }
 
     private static Optional<Boolean> flag(JsonNode json, String key) {

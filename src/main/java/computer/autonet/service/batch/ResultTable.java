@@ -34,6 +34,7 @@ final class ResultTable {
     private final FileRequest request;
     private final ResultLayout layout;
     private @Nullable ResultSchema schema;
+    private ResultSchema.Origin origin = ResultSchema.Origin.LINE;
     private long count;
     private long failed;
 
@@ -94,12 +95,14 @@ final class ResultTable {
             InputLines lines, Iterator<RowResult> results, Consumer<ResultSchema> begin, Consumer<ResultRow> sink) {
         try (var waiting = new InputLines()) {
             List<String> kept = new ArrayList<>();
+
             BiConsumer<InputLines.Line, List<@Nullable Object>> emit = (line, cells) -> {
                 failed += line.error().isEmpty() ? 0 : 1;
-                sink.accept(new ResultRow(count++, line.origin(), cells, line.error(), line.warning(), line.kept()));
+                sink.accept(new ResultRow(
+                        count++, line.origin(), cells, line.error(), line.warning(), line.kept(), line.passage()));
             };
             Consumer<List<@Nullable Object>> start = first -> {
-                schema = new ResultSchema(false, withWidths(first), request.keepGoing(), lines.hasWarnings(), kept);
+                schema = new ResultSchema(origin, withWidths(first), request.keepGoing(), lines.hasWarnings(), kept);
                 begin.accept(schema);
                 waiting.join(Collections.emptyIterator(), (line, none) -> emit.accept(line, new ArrayList<>()));
             };
@@ -107,6 +110,7 @@ final class ResultTable {
                 List<@Nullable Object> cells = new ArrayList<>();
                 InputLines.Line line = answer(given, outputs, cells);
                 if (schema == null) {
+                    origin = line.passage().map(ResultSchema.Origin::of).orElse(origin);
                     kept.clear();
                     kept.addAll(line.kept().keySet());
                     if (!line.error().isEmpty()) {
@@ -133,12 +137,12 @@ final class ResultTable {
                 return line;
             } catch (CodedException e) {
                 if (!request.keepGoing()) {
-                    throw FileInference.badRow(request, "line " + line.origin(), e);
+                    throw FileInference.badRow(request, line.place(), e);
                 }
                 error = InputLines.message(e);
             }
         }
-        return new InputLines.Line(line.origin(), line.truth(), line.kept(), 0, error);
+        return line.withError(error);
     }
 
     private List<ResultColumn> withWidths(List<@Nullable Object> cells) {

@@ -105,6 +105,8 @@ final class TextHeadTask implements FileTask {
                 } else {
                     reader.readRows(
                             tagsTokens ? file.usedFor(FileOptions.Use.VERBATIM_INPUTS) : file,
+                            limits.maxLength(),
+                            lines,
                             pairs(),
                             "",
                             text -> parts.apply(text).forEach(this::requireReadable),
@@ -146,23 +148,30 @@ final class TextHeadTask implements FileTask {
             RowSpool rows,
             InputLines lines) {
         watcher.accept(row.query(), row.text());
-        String origin = Long.toString(row.line());
+        // The entities are cut out of the text when the result is written.
+        var line = new InputLines.Line(
+                Long.toString(row.line()), tagsTokens ? row.text() : "", row.kept(), 0, "", "", row.passage());
         EncoderReader.Tokens text;
         try {
             text = tokens.get();
         } catch (UserError e) {
             if (!request.keepGoing()) {
-                throw FileInference.badRow(request, "line " + origin, e);
+                throw FileInference.badRow(request, line.place(), e);
             }
-            lines.add(new InputLines.Line(origin, "", row.kept(), 0, InputLines.message(e)));
+            lines.add(line.withError(InputLines.message(e)));
             return;
         }
         List<BatchRow> encoded = rows(parts.apply(text.inputs().get(0)));
         hasWindows |= encoded.size() > 1;
         encoded.forEach(rows::add);
-        // The entities are cut out of the text when the result is written.
-        lines.add(new InputLines.Line(origin, tagsTokens ? row.text() : "", row.kept(), encoded.size(), "")
-                .withWarning(String.join("; ", text.warnings())));
+        lines.add(new InputLines.Line(
+                line.origin(),
+                line.truth(),
+                row.kept(),
+                encoded.size(),
+                "",
+                String.join("; ", text.warnings()),
+                row.passage()));
     }
 
     private void requireReadable(TokenRows.Input input) {

@@ -9,6 +9,8 @@ import computer.autonet.engine.batch.PieceFormat;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.dataset.PassageInputs;
+import computer.autonet.ml.data.dataset.PassagePrompts;
 import computer.autonet.ml.data.dataset.PromptInputs;
 import computer.autonet.ml.data.dataset.PromptTemplate;
 import computer.autonet.ml.data.dataset.TextInputs;
@@ -18,6 +20,7 @@ import computer.autonet.ml.inference.GenerationJson;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.language.ChatTurn;
+import computer.autonet.port.language.GenerationException;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.PromptTokenizer;
 import computer.autonet.port.training.DataFileException;
@@ -56,6 +59,7 @@ final class TextTask implements FileTask {
     private boolean extended;
     private boolean batchLines;
     private boolean chat;
+    private boolean split;
 
     TextTask(JobModel model, FileRequest request, Consumer<String> progress) {
         this.model = model;
@@ -101,7 +105,7 @@ final class TextTask implements FileTask {
 
     @Override
     public Optional<Earlier> earlier() {
-        return chat && settings.chat().isEmpty() && settings.system().isEmpty()
+        return chat && !split && settings.chat().isEmpty() && settings.system().isEmpty()
                 ? Optional.of(
                         new Earlier(model, request.withPrompts(settings.withChat(false)), "without the chat template"))
                 : Optional.empty();
@@ -134,13 +138,29 @@ final class TextTask implements FileTask {
                 !mayExtend && settings.format().isPresent(),
                 "this market sells the model without --choices and --schema",
                 "name the model with --model instead of --market");
-        try (BatchCompletions completions = completions()) {
+        Optional<PromptTokenizer> tokenizer = tokenizer();
+        try (var completions = new BatchCompletions(tokenizer, mayExtend)) {
             TextInputs.open(request.input(), InputLines.sink(request.keepGoing(), progress, lines::add), file -> {
-                batchLines = request.input().text().isEmpty() && BatchLines.areIn(file);
+                Optional<PassageInputs> passages = request.passages(file);
+                split = passages.isPresent();
+                batchLines = !split && request.input().text().isEmpty() && BatchLines.areIn(file);
                 if (batchLines) {
                     readBatchLines(file, completions, rows, lines);
+                    return;
+                }
+                Consumer<PromptInputs.Row> prompts = promptReader(file, completions, rows, lines);
+                Optional<PromptTemplate> template = settings.template().map(PromptTemplate::new);
+                if (split) {
+                    FileRequest.refuseIf(
+                            tokenizer.isEmpty(),
+                            "texts cannot be split without the model's tokenizer",
+                            "give a table of short texts");
+                    new PassagePrompts(passages.orElseThrow(), template, constants())
+                            .read((prompt, text) -> fits(tokenizer.get(), prompt, text), prompts, lines::addRejected);
+                } else if (template.isPresent()) {
+                    new PromptInputs(file, request.input(), prompts).read(template.get(), constants());
                 } else {
-                    readPrompts(file, completions, rows, lines);
+                    new PromptInputs(file, request.input(), prompts).read(chat);
                 }
             });
         } catch (DataFileException e) {
@@ -183,7 +203,8 @@ final class TextTask implements FileTask {
         return plan;
     }
 
-    private void readPrompts(DataFile file, BatchCompletions completions, RowSpool rows, InputLines lines) {
+    private Consumer<PromptInputs.Row> promptReader(
+            DataFile file, BatchCompletions completions, RowSpool rows, InputLines lines) {
         chat = settings.chats(() -> LanguageModels.expectsChat(
                 manifest,
                 () -> completions
@@ -192,7 +213,7 @@ final class TextTask implements FileTask {
                                 "OPTIONS_INVALID",
                                 "the model's files are confidential, so it is unknown whether it has a chat template",
                                 "add --chat for a chat model, and otherwise --no-chat"))));
-        var inputs = new PromptInputs(file, request.input(), row -> {
+        return row -> {
             BatchLines.Rows read;
             try {
                 List<String> warnings = new ArrayList<>();
@@ -204,12 +225,26 @@ final class TextTask implements FileTask {
             } catch (CodedException e) {
                 read = BatchLines.Rows.failed(e);
             }
-            BatchLines.add(request, row.line(), row.kept(), read, rows, lines);
-        });
-        if (settings.template().isEmpty()) {
-            inputs.read(chat);
-            return;
+            BatchLines.add(request, row.line(), row.kept(), row.passage(), read, rows, lines);
+        };
+    }
+
+    /** A passage leaves room for the longest answer, but keeps half of the context. */
+    private boolean fits(PromptTokenizer tokenizer, PromptInputs.Prompt prompt, String passage) {
+        int context = tokenizer.contextLength();
+        int room = context - Math.min(settings.generation().maxTokens(), context / 2);
+        List<ChatTurn> turns = turns(prompt);
+        try {
+            return (turns.isEmpty() ? tokenizer.encode(prompt.text()) : tokenizer.encodeChat(turns)).length <= room
+                    && request.encoder().split().allows(() -> tokenizer.encode(passage).length);
+        } catch (GenerationException e) {
+            // Any other fault is reported with the passage's row.
+            return e.reason() != GenerationException.Reason.CONTEXT_EXCEEDED;
         }
+    }
+
+    /** The placeholders that the flags fill. */
+    private Map<String, String> constants() {
         Map<String, String> constants = new HashMap<>();
         settings.schemaTree()
                 .ifPresent(schema -> constants.put(
@@ -217,7 +252,7 @@ final class TextTask implements FileTask {
         if (!settings.choices().isEmpty()) {
             constants.put("choices", settings.describeChoices());
         }
-        inputs.read(new PromptTemplate(settings.template().get()), constants);
+        return constants;
     }
 
     /** Each input takes the next seed, so that equal prompts differ. */

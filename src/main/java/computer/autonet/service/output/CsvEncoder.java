@@ -36,7 +36,7 @@ final class CsvEncoder implements RowEncoder {
                     line.append(',').append(NumberOutput.toString(value, true));
                 }
             } else {
-                line.append(',').append(CsvText.quoted(text(column, cell, i >= schema.firstKept())));
+                line.append(',').append(CsvText.quoted(text(column, cell, schema.isCopied(i))));
             }
         }
         out.write(line.append('\n').toString().getBytes(UTF_8));

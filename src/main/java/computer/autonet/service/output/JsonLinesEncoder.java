@@ -30,7 +30,7 @@ record JsonLinesEncoder(OutputStream out, ResultSchema schema) implements RowEnc
     public void add(ResultRow row) throws IOException {
         List<@Nullable Object> cells = schema.cells(row);
         ObjectNode line = JSON.createObjectNode();
-        for (int i = 0; i < 2 + row.answer().size(); i++) {
+        for (int i = 0; i < schema.firstAnswer() + row.answer().size(); i++) {
             ResultColumn column = schema.columns().get(i);
             line.set(column.name(), column.toJson(cells.get(i)));
         }

@@ -60,6 +60,13 @@ public enum ResultFormat {
         }
     }
 
+    /** Refuses a format that would lose which passage a row belongs to. */
+    public static void requirePassages(Path out) {
+        if (of(out) == NPY) {
+            throw refusal(out, "cannot hold the places and texts of passages", ".parquet, .jsonl or .csv");
+        }
+    }
+
     /** Refuses a misleading name for results that are always JSON Lines, such as {@code the results of batch lines}. */
     public static void checkJsonLines(Path out, String results) {
         if (of(out) == PARQUET || of(out) == NPY || promisesOther(out, "csv")) {

@@ -1,7 +1,9 @@
 package computer.autonet.service.output;
 
+import computer.autonet.ml.data.document.Passage;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +20,18 @@ public record ResultRow(
         List<@Nullable Object> answer,
         String error,
         String warning,
-        Map<String, String> kept) {
+        Map<String, String> kept,
+        Optional<Passage> passage) {
+    public ResultRow(
+            long input,
+            String origin,
+            List<@Nullable Object> answer,
+            String error,
+            String warning,
+            Map<String, String> kept) {
+        this(input, origin, answer, error, warning, kept, Optional.empty());
+    }
+
     public boolean failed() {
         return !error.isEmpty();
     }

@@ -1,5 +1,6 @@
 package computer.autonet.service.output;
 
+import computer.autonet.ml.data.document.Passage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -15,7 +16,37 @@ public final class ResultSchema {
     /** The column that says what the model did not read of a row. */
     public static final String WARNING = "warning";
 
-    private final boolean images;
+    /** What the inputs are, which decides the columns between {@code input} and the answer. */
+    public enum Origin {
+        LINE(ResultColumn.integer("line")),
+        IMAGE(ResultColumn.text("file")),
+        DOCUMENT(passage(ResultColumn.text("file"))),
+        CELL(passage(ResultColumn.integer("row")));
+
+        @SuppressWarnings("ImmutableEnumChecker") // An unmodifiable list of records.
+        private final List<ResultColumn> columns;
+
+        Origin(ResultColumn... columns) {
+            this.columns = List.of(columns);
+        }
+
+        private static ResultColumn[] passage(ResultColumn source) {
+            return new ResultColumn[] {
+                ResultColumn.integer("line"),
+                source,
+                ResultColumn.text("heading"),
+                ResultColumn.integer("start"),
+                ResultColumn.integer("end"),
+                ResultColumn.text("text")
+            };
+        }
+
+        public static Origin of(Passage passage) {
+            return passage.isInDocument() ? DOCUMENT : CELL;
+        }
+    }
+
+    private final Origin origin;
     private final boolean errors;
     private final boolean warnings;
     private final List<String> kept;
@@ -25,15 +56,16 @@ public final class ResultSchema {
 
     /** A name that is taken gets the prefix {@code answer_}, or {@code input_} if it is a kept column's. */
     public ResultSchema(
-            boolean images, List<ResultColumn> answer, boolean errors, boolean warnings, Collection<String> kept) {
-        this.images = images;
+            Origin origin, List<ResultColumn> answer, boolean errors, boolean warnings, Collection<String> kept) {
+        this.origin = origin;
         this.errors = errors;
         this.warnings = warnings;
         this.kept = List.copyOf(kept);
         answerColumns = answer.size();
         columns.add(ResultColumn.integer("input"));
-        columns.add(images ? ResultColumn.text("file") : ResultColumn.integer("line"));
-        Set<String> taken = new HashSet<>(List.of("input", columns.get(1).name(), "error", "kept"));
+        columns.addAll(origin.columns);
+        Set<String> taken = new HashSet<>(List.of("error", "kept"));
+        columns.forEach(column -> taken.add(column.name()));
         if (warnings) {
             taken.add(WARNING);
         }
@@ -79,7 +111,16 @@ public final class ResultSchema {
     }
 
     public List<ResultColumn> answer() {
-        return columns().subList(2, 2 + answerColumns);
+        return columns().subList(firstAnswer(), firstAnswer() + answerColumns);
+    }
+
+    int firstAnswer() {
+        return 1 + origin.columns.size();
+    }
+
+    /** Whether a column has the user's own input, apart from an image's name. */
+    boolean isCopied(int column) {
+        return column >= firstKept() || (column > 1 && column < firstAnswer());
     }
 
     /** The index of the first kept column. */
@@ -91,7 +132,15 @@ public final class ResultSchema {
     public List<@Nullable Object> cells(ResultRow row) {
         List<@Nullable Object> cells = new ArrayList<>();
         cells.add(row.input());
-        cells.add(images ? row.origin() : (Object) Long.valueOf(row.origin()));
+        cells.add(origin == Origin.IMAGE ? row.origin() : (Object) Long.valueOf(row.origin()));
+        row.passage()
+                .ifPresent(part -> Collections.addAll(
+                        cells,
+                        part.isInDocument() ? part.file() : (Object) part.row(),
+                        part.heading(),
+                        part.start(),
+                        part.end(),
+                        part.text()));
         for (int i = 0; i < answerColumns; i++) {
             cells.add(row.failed() ? null : row.answer().get(i));
         }

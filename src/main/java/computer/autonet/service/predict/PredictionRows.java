@@ -40,7 +40,7 @@ final class PredictionRows {
                     ? List.of(ResultColumn.vector("embedding").withWidth(result.output().length))
                     : answer.keySet().stream().map(this::column).toList();
             file.begin(new ResultSchema(
-                    model.images(),
+                    model.images() ? ResultSchema.Origin.IMAGE : ResultSchema.Origin.LINE,
                     columns,
                     errors,
                     result.warning().isPresent(),

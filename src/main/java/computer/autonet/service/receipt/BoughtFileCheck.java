@@ -25,7 +25,18 @@ import java.util.Set;
 public final class BoughtFileCheck {
     /** The options that decide what the model was asked, or what its output means. */
     private static final List<String> SHOWN_OPTIONS = List.of(
-            "text", "query", "prefix", "system", "template", "choices", "describe", "schema", "dimensions", "chat");
+            "text",
+            "query",
+            "prefix",
+            "system",
+            "template",
+            "choices",
+            "describe",
+            "schema",
+            "dimensions",
+            "chat",
+            "split",
+            "split_tokens");
 
     private final BoughtFile file;
     private final Optional<ReceiptFunction> function;

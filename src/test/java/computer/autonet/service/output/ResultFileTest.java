@@ -81,7 +81,7 @@ class ResultFileTest {
     @Test
     void aKeptColumnIsRenamedOnlyWhereItsNameIsTaken() {
         var schema = new ResultSchema(
-                false,
+                ResultSchema.Origin.LINE,
                 List.of(ResultColumn.vector("embedding").withWidth(1)),
                 false,
                 false,

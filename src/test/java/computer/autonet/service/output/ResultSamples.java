@@ -55,7 +55,7 @@ final class ResultSamples {
                         "",
                         Map.of("text", "c")));
         ResultFile.write(Path.of("no input"), out, file -> {
-            file.begin(new ResultSchema(false, COLUMNS, true, false, List.of("text")));
+            file.begin(new ResultSchema(ResultSchema.Origin.LINE, COLUMNS, true, false, List.of("text")));
             rows.forEach(file::add);
         });
         return out;
@@ -65,7 +65,11 @@ final class ResultSamples {
     static Path vectors(Path out, int rows, int width) {
         ResultFile.write(Path.of("no input"), out, file -> {
             file.begin(new ResultSchema(
-                    true, List.of(ResultColumn.vector("embedding").withWidth(width)), false, false, List.of()));
+                    ResultSchema.Origin.IMAGE,
+                    List.of(ResultColumn.vector("embedding").withWidth(width)),
+                    false,
+                    false,
+                    List.of()));
             LongStream.range(0, rows).forEach(row -> {
                 float[] vector = new float[width];
                 Arrays.fill(vector, (float) row);

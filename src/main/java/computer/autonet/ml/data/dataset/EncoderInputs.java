@@ -3,6 +3,7 @@ package computer.autonet.ml.data.dataset;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.document.Passage;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableFile;
@@ -34,10 +35,15 @@ public final class EncoderInputs {
     }
 
     /** One input, as the file spells it. A missing cell is an empty text. */
-    public record Row(long line, Optional<String> query, String text, Map<String, String> kept) {}
+    public record Row(
+            long line, Optional<String> query, String text, Map<String, String> kept, Optional<Passage> passage) {
+        Row(long line, Optional<String> query, String text, Map<String, String> kept) {
+            this(line, query, text, kept, Optional.empty());
+        }
+    }
 
     /** Collects rows until their number or their length makes tokenizing on several threads worthwhile. */
-    private static final class Batcher {
+    static final class Batcher {
         private static final int ROWS = 256;
         private static final int CHARS = 1 << 20;
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.document.Passage;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.CorpusChat;
@@ -50,7 +51,11 @@ public final class PromptInputs {
     }
 
     /** One input of the file. */
-    public record Row(long line, Prompt prompt, Map<String, String> kept) {}
+    public record Row(long line, Prompt prompt, Map<String, String> kept, Optional<Passage> passage) {
+        Row(long line, Prompt prompt, Map<String, String> kept) {
+            this(line, prompt, kept, Optional.empty());
+        }
+    }
 
     private final DataFile file;
     private final ModelFiles.InputFile input;

@@ -62,12 +62,16 @@ public final class PartFiles {
                         == 1);
     }
 
+    /** Whether a path within a folder is a README, a licence or hidden, and so no part of a table. */
+    public static boolean isAuxiliary(Path relative) {
+        return StreamSupport.stream(relative.spliterator(), false)
+                .anyMatch(name -> AUXILIARY.matcher(name.toString()).matches());
+    }
+
     private static <T> T inFiles(Path folder, Function<Stream<Path>, T> query) {
         try (Stream<Path> walk = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
             return query.apply(walk.filter(file -> !Files.isDirectory(file))
-                    .filter(file -> StreamSupport.stream(folder.relativize(file).spliterator(), false)
-                            .noneMatch(
-                                    name -> AUXILIARY.matcher(name.toString()).matches())));
+                    .filter(file -> !isAuxiliary(folder.relativize(file))));
         } catch (IOException e) {
             throw DataException.unreadable(folder.toString(), e);
         } catch (UncheckedIOException e) {

@@ -84,6 +84,17 @@ public final class InputTokenizer implements AutoCloseable {
                 .toList();
     }
 
+    /** Whether the model reads all of it. Unlike {@link #encode}, this does not count towards {@link #problem}. */
+    public boolean readsWhole(Text text, int positions) {
+        Read read = read(text);
+        return !read.cut && read.tokens.ids().length <= positions;
+    }
+
+    /** The tokens that stand for a text, up to the model's limit, without special tokens or a prompt. */
+    public int ownTokens(String text) {
+        return sentences.tokenizer().tokens(Optional.empty(), prepare(text)).ordinary();
+    }
+
     /** The native tokenizer is thread-safe, and so is this. */
     private Read read(Text given) {
         String prepared = prepare(given.text);
