@@ -3,7 +3,6 @@ package computer.autonet.cli.train;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.apache.commons.io.FileUtils;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.api.Autonet;
@@ -44,7 +43,6 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -54,6 +52,7 @@ import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,8 +62,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class ReceiptsNodeTest {
     private static final String TABLE = "id,ask,text\n7,good,bad good\n8,bad,good good bad\n9,good,bad good\n";
-    private static final String PAGE = "---\ntitle: Films\n---\n# Good\n\n```\n# bad\n```\n\nBad\n---\n" + "A bad film in Paris. ".repeat(4) + "\n\n- good\n- bad\n";
-private static final String SCHEMA =
+    private static final String PAGE = "---\ntitle: Films\n---\n# Good\n\n```\n# bad\n```\n\nBad\n---\n"
+            + "A bad film in Paris. ".repeat(4) + "\n\n- good\n- bad\n";
+    private static final String SCHEMA =
             "{\"properties\": {\"fine\": {\"type\": \"boolean\"}}, \"required\": [\"fine\"]}";
 
     @TempDir
@@ -156,18 +156,18 @@ private static final String SCHEMA =
     }
 
     private Path input(Job job) {
- String kind = job.input.equals(PAGE) ? "" : job.input.startsWith("{") ? ".jsonl" : ".csv";
- return folder.resolve(job.out + ".input" + kind);
-}
+        String kind = job.input.equals(PAGE) ? "" : job.input.startsWith("{") ? ".jsonl" : ".csv";
+        return folder.resolve(job.out + ".input" + kind);
+    }
 
-private Path writeInput(Job job) throws IOException {
- if (!job.input.equals(PAGE)) {
-  return Files.writeString(input(job), job.input);
- }
- Files.writeString(Files.createDirectories(input(job).resolve("more")).resolve("b.txt"), "good\r\n\r\nbad\r\n");
- Files.writeString(input(job).resolve("a.md"), PAGE);
- return input(job);
-}
+    private Path writeInput(Job job) throws IOException {
+        if (!job.input.equals(PAGE)) {
+            return Files.writeString(input(job), job.input);
+        }
+        Files.writeString(Files.createDirectories(input(job).resolve("more")).resolve("b.txt"), "good\r\n\r\nbad\r\n");
+        Files.writeString(input(job).resolve("a.md"), PAGE);
+        return input(job);
+    }
 
     private Path receipt(Job job, long row) throws IOException {
         return Files.writeString(folder.resolve(job.out + ".receipt.json"), Autonet.receipt(out(job), input(job), row));
@@ -269,31 +269,40 @@ private Path writeInput(Job job) throws IOException {
     }
 
     @Test
-@Tag("integration")
-void batch09Receipt08PassagesAreBoughtAsPredictWritesThemAndProvedAgainstTheirFolder() throws Exception {
- Path bert = ByteLevelBert.write(folder.resolve("bert"), 1);
- Path classifier = TinyHeads.classifier(folder.resolve("classifier"));
- var documents = new Job("documents.parquet", bert, PAGE, options -> options.splitTokens(24), "/result/embedding/3");
- var cells = new Job("cells.jsonl", classifier, "id,text\n1,good\n2,\"" + PAGE + "\"\n", InferOptions::split, "/result/class");
- onNode(node -> {
-   for (Job job : List.of(documents, cells)) {
-     assertThat(buy(node, job).inputs()).isGreaterThan(5);
-     Path local = folder.resolve("local-" + job.out);
-     Autonet.predict(job.options.apply(InferOptions.of(input(job), local).model(job.model.toString())), event -> {});
-     assertThat(out(job)).hasSameBinaryContentAs(local);
-     JsonNode receipt = requireProved(job, 2);
-     assertThat(receipt.at(job.shows).isMissingNode()).as(job.out).isFalse();
-     assertThat(receipt.toString()).doesNotContain("Films");
-     record(job);
-   }
- });
- Files.move(input(documents).resolve("a.md"), input(documents).resolve("b.md"));
- assertThat(verify(out(documents), VerifyOptions.defaults().data(input(documents))).problem()).isPresent();
-}
+    @Tag("integration")
+    void batch09Receipt08PassagesAreBoughtAsPredictWritesThemAndProvedAgainstTheirFolder() throws Exception {
+        Path bert = ByteLevelBert.write(folder.resolve("bert"), 1);
+        Path classifier = TinyHeads.classifier(folder.resolve("classifier"));
+        var documents =
+                new Job("documents.parquet", bert, PAGE, options -> options.splitTokens(24), "/result/embedding/3");
+        var cells = new Job(
+                "cells.jsonl",
+                classifier,
+                "id,text\n1,good\n2,\"" + PAGE + "\"\n",
+                InferOptions::split,
+                "/result/class");
+        onNode(node -> {
+            for (Job job : List.of(documents, cells)) {
+                assertThat(buy(node, job).inputs()).isGreaterThan(5);
+                Path local = folder.resolve("local-" + job.out);
+                Autonet.predict(
+                        job.options.apply(InferOptions.of(input(job), local).model(job.model.toString())), event -> {});
+                assertThat(out(job)).hasSameBinaryContentAs(local);
+                JsonNode receipt = requireProved(job, 2);
+                assertThat(receipt.at(job.shows).isMissingNode()).as(job.out).isFalse();
+                assertThat(receipt.toString()).doesNotContain("Films");
+                record(job);
+            }
+        });
+        Files.move(input(documents).resolve("a.md"), input(documents).resolve("b.md"));
+        assertThat(verify(out(documents), VerifyOptions.defaults().data(input(documents)))
+                        .problem())
+                .isPresent();
+    }
 
-@Test
-@Tag("faults")
-void receipt01InputsWithSeveralRowsOrNoneAreProved() throws Exception {
+    @Test
+    @Tag("faults")
+    void receipt01InputsWithSeveralRowsOrNoneAreProved() throws Exception {
         Path bert = ByteLevelBert.write(folder.resolve("bert"), 1);
         Path llama = TinyLlama.write(folder.resolve("llama"));
         Path reranker = TinyHeads.reranker(folder.resolve("reranker"));

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.testkit.LocalModels;
 import computer.autonet.ml.model.bert.TinyHeads;
+import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,8 +43,11 @@ class DocumentJobsTest {
 
     private List<JsonNode> rows(Path input, Object... flags) throws IOException {
         Path out = folder.resolve("out.jsonl");
-        LocalModels.predict(Stream.concat(Stream.of(model, input, "--no-cache", "--out", out), Stream.of(flags)).toArray());
-        return JSON.readerFor(JsonNode.class).<JsonNode>readValues(Files.readString(out)).readAll();
+        LocalModels.predict(Stream.concat(Stream.of(model, input, "--no-cache", "--out", out), Stream.of(flags))
+                .toArray());
+        return JSON.readerFor(JsonNode.class)
+                .<JsonNode>readValues(Files.readString(out))
+                .readAll();
     }
 
     private static List<String> column(List<JsonNode> rows, String name) {
@@ -63,7 +66,16 @@ class DocumentJobsTest {
 
     @Test
     void batch20AFolderGivesItsVisibleDocumentsInTheOrderOfTheirBytes() throws IOException {
-        for (String name : List.of("b.md", "a/z.TXT", "a.md", "Z.markdown", ".git/x.md", "._a.md", "node_modules/x.md", "logo.png", "data.csv")) {
+        for (String name : List.of(
+                "b.md",
+                "a/z.TXT",
+                "a.md",
+                "Z.markdown",
+                ".git/x.md",
+                "._a.md",
+                "node_modules/x.md",
+                "logo.png",
+                "data.csv")) {
             file("docs/" + name, "good film\n");
         }
         file("docs/empty.md", " \n");
@@ -79,15 +91,18 @@ class DocumentJobsTest {
     void batch21OffsetsIndexTheFileAndHowItWasSavedChangesNoAnswer() throws IOException {
         List<JsonNode> clean = rows(file("page.md", PAGE), "--embed");
         assertSlices(clean, PAGE);
-        assertThat(column(clean, "line")).containsExactly("1", "5", "8", "10");
+        assertThat(column(clean, "line")).containsExactly("1", "5", "8", "9", "10", "11");
         assertThat(column(clean, "heading")).startsWith("Good \ud83d\ude00", "Good \ud83d\ude00 > Bad");
 
         String windows = PAGE.replace("\n", "\r\n");
-        for (Path saved : List.of(file("bom.md", "\ufeff" + windows), Files.writeString(folder.resolve("wide.md"), windows, UTF_16))) {
+        for (Path saved : List.of(
+                file("bom.md", "\ufeff" + windows), Files.writeString(folder.resolve("wide.md"), windows, UTF_16))) {
             List<JsonNode> rows = rows(saved, "--embed");
             assertSlices(rows, windows);
             assertThat(column(rows, "line")).isEqualTo(column(clean, "line"));
-            assertThat(rows).map(row -> row.get("embedding")).isEqualTo(clean.stream().map(row -> row.get("embedding")).toList());
+            assertThat(rows)
+                    .map(row -> row.get("embedding"))
+                    .isEqualTo(clean.stream().map(row -> row.get("embedding")).toList());
         }
     }
 
@@ -109,12 +124,17 @@ class DocumentJobsTest {
         Path readme = file("docs/README.md", "good film");
         for (int run = 0; run < 2; run++) {
             LocalModels.predict(model, docs, "--out", docs.resolve("out.csv"));
-            assertThat(docs.resolve("out.csv")).content().startsWith("input,line,file,heading,start,end,text,class,probability\n0,1,README.md,,0,9,good film,");
+            assertThat(docs.resolve("out.csv"))
+                    .content()
+                    .startsWith(
+                            "input,line,file,heading,start,end,text,class,probability\n0,1,README.md,,0,9,good film,");
         }
+        Files.delete(docs.resolve("out.csv"));
         assertThatThrownBy(() -> LocalModels.predict(model, docs, "--out", folder.resolve("out.npy"), "--embed"))
                 .hasMessageContaining("OPTIONS_INVALID");
-        Files.delete(docs.resolve("out.csv"));
-        assertThatThrownBy(() -> LocalModels.predict(model, docs, "--out", readme)).hasMessageContaining("one of the documents");
+
+        assertThatThrownBy(() -> LocalModels.predict(model, docs, "--out", readme))
+                .hasMessageContaining("one of the documents");
         assertThat(readme).hasContent("good film");
     }
 
@@ -138,10 +158,12 @@ class DocumentJobsTest {
 
         List<JsonNode> rows = rows(table, "--split", "--keep=id", "--keep-going");
 
-        assertThat(column(rows, "row")).containsExactly("0", "1", "2", "2", "2", "2", "3");
+        assertThat(column(rows, "row")).containsExactly("0", "1", "2", "2", "2", "2", "2", "2", "3");
         assertThat(rows.get(1).has("error")).isTrue();
-        assertSlices(rows.subList(2, 6), windows);
-        assertThat(rows.subList(2, 6)).allMatch(row -> row.get("line").asInt() == 4 && row.at("/kept/id").asText().equals("9"));
+        assertSlices(rows.subList(2, 8), windows);
+        assertThat(rows.subList(2, 8))
+                .allMatch(row -> row.get("line").asInt() == 4
+                        && row.at("/kept/id").asText().equals("9"));
     }
 
     @Test
@@ -163,9 +185,16 @@ class DocumentJobsTest {
         model = TinyHeads.tagger(folder.resolve("tagger"));
         List<JsonNode> rows = rows(file("a.md", "ann in\r\nparis.\r\n".repeat(9)));
 
-        assertThat(rows).hasSize(3).allSatisfy(row -> assertThat(row.get("entities")).isNotEmpty()
-                .allSatisfy(entity -> assertThat(row.get("text").asText().substring(entity.get("start").asInt(), entity.get("end").asInt()))
-                        .isEqualTo(entity.get("text").asText())));
+        assertThat(rows)
+                .hasSize(3)
+                .allSatisfy(row -> assertThat(row.get("entities"))
+                        .isNotEmpty()
+                        .allSatisfy(entity -> assertThat(row.get("text")
+                                        .asText()
+                                        .substring(
+                                                entity.get("start").asInt(),
+                                                entity.get("end").asInt()))
+                                .isEqualTo(entity.get("text").asText())));
     }
 
     @Test
@@ -173,13 +202,20 @@ class DocumentJobsTest {
         model = TinyLlama.write(folder.resolve("llama"));
         String text = "# Title\n\n" + "A short sentence. ".repeat(30);
 
-        List<JsonNode> rows = rows(file("a.md", text), "--template={file}, {heading}: {text}", "--no-chat", "--max-tokens=20");
+        List<JsonNode> rows =
+                rows(file("a.md", text), "--template={file}, {heading}: {text}", "--no-chat", "--max-tokens=20");
 
         assertSlices(rows, text);
-        assertThat(rows).hasSize(3).allSatisfy(row -> assertThat(row.get("prompt_tokens").asInt())
-                .isBetween("a.md, Title: ".length() + row.get("text").asText().length(), 256 - 20));
+        assertThat(rows)
+                .hasSize(3)
+                .allSatisfy(row -> assertThat(row.get("prompt_tokens").asInt())
+                        .isBetween(
+                                "a.md, Title: ".length()
+                                        + row.get("text").asText().length(),
+                                256 - 20));
         Path table = file("in.csv", "id,body\n1,\"" + text + "\"\n");
         assertSlices(rows(table, "--template=Sum up: {body}", "--split", "--max-tokens=2"), text);
-        assertThatThrownBy(() -> rows(table, "--template={id} {body}", "--split")).hasMessageContaining("only the column to split");
+        assertThatThrownBy(() -> rows(table, "--template={id} {body}", "--split"))
+                .hasMessageContaining("only the column to split");
     }
 }

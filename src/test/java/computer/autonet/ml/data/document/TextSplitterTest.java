@@ -80,8 +80,27 @@ class TextSplitterTest {
     @Test
     void batch21EveryPassageFitsNothingIsLostAndLineEndsMoveNoBoundary() {
         List<String> pieces = List.of(
-                "\n", "\n\n", " ", "\t", "# ", "## ", "```", "---", "===", "- ", "> ", "| ", "<!--", "-->", "word", ". ",
-                "\u732b", "\u3002", "\ud83d\ude00", "x".repeat(700), " ".repeat(1100));
+                "\n",
+                "\n\n",
+                " ",
+                "\t",
+                "# ",
+                "## ",
+                "```",
+                "---",
+                "===",
+                "- ",
+                "> ",
+                "| ",
+                "<!--",
+                "-->",
+                "word",
+                ". ",
+                "\u732b",
+                "\u3002",
+                "\ud83d\ude00",
+                "x".repeat(700),
+                " ".repeat(1100));
         for (int seed = 0; seed < 300; seed++) {
             var random = new SplittableRandom(seed);
             String text = random.ints(random.nextInt(80), 0, pieces.size())
@@ -92,8 +111,13 @@ class TextSplitterTest {
 
             List<String> parts = split(text, fits);
 
-            assertThat(parts).as("seed %d", seed).allMatch(fits).allMatch(part -> !part.isEmpty() && part.equals(part.strip()));
-            assertThat(String.join("", parts).replaceAll("\\s", "")).as("seed %d", seed).isEqualTo(text.replaceAll("\\s", ""));
+            assertThat(parts)
+                    .as("seed %d", seed)
+                    .allMatch(fits)
+                    .allMatch(part -> !part.isEmpty() && part.equals(part.strip()));
+            assertThat(String.join("", parts).replaceAll("\\s", ""))
+                    .as("seed %d", seed)
+                    .isEqualTo(text.replaceAll("\\s", ""));
             assertThat(split(text.replace("\n", "\r\n"), fits))
                     .as("seed %d", seed)
                     .map(part -> part.replace("\r", ""))
