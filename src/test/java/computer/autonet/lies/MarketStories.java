@@ -96,7 +96,7 @@ final class MarketStories {
                                 run.command("infer --market #market --request ~/request.json --budget 1 --as alice")))
                 .step(
                         "market challenge, AnswerChallenges, JuryDisclosure",
-                        run -> run.command("market challenge $market --row 1 "
+                        run -> run.command("market challenge $market --row 0 "
                                 + run.state("market", MarketState.class)
                                         .answered()
                                         .firstKey()))

@@ -132,7 +132,7 @@ public final class MarketCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
-            @Option(names = "--row", paramLabel = "N", description = "The false row of a piece, counted from 1.")
+            @Option(names = "--row", paramLabel = "N", description = "The false row of a piece, counted from 0.")
                     @Nullable
                     Integer row,
             @Parameters(index = "0", paramLabel = "ID", description = "The market.") String id,
@@ -148,7 +148,7 @@ public final class MarketCommands implements Runnable {
                         .map(open -> new ChallengeFiler.Filed(open, Amount.ZERO))
                         .orElseGet(() -> challenges.file(
                                 LoggedRequest.read(market, request).challenge(market, key),
-                                row == null ? OptionalInt.empty() : OptionalInt.of(row - 1)));
+                                row == null ? OptionalInt.empty() : OptionalInt.of(row)));
             }
             output.print(new Report()
                     .with("trial", filed.trial())

@@ -285,7 +285,7 @@ final class PieceAudit {
 
     private Filing challenge(long request, OptionalInt row) {
         String manual = "get a refund with " + market.challengeCommand(request)
-                + (row.isPresent() ? " --row " + (row.getAsInt() + 1) : "");
+                + (row.isPresent() ? " --row " + row.getAsInt() : "");
         if (!job.policy().challenges()) {
             return new Filing(false, manual);
         }

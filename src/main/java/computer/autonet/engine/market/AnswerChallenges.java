@@ -97,8 +97,8 @@ public final class AnswerChallenges implements AutoCloseable {
         if (answer.evidence(secret, 0).isPresent()) {
             throw new RefusedException(
                     Code.INVALID_ARGUMENT.name(),
-                    "request " + opening.request() + " has no row " + (row.getAsInt() + 1),
-                    "name a row from 1 to " + answer.rows().orElseThrow().count());
+                    "request " + opening.request() + " has no row " + row.getAsInt(),
+                    "name a row from 0 to " + (answer.rows().orElseThrow().count() - 1));
         }
         return ChallengeAnswer.WHOLE;
     }

@@ -598,7 +598,7 @@ class PieceBuyerTest {
         providers.put(
                 FIRST, mapping(row -> Pieces.Row.of(Pieces.Row.of(row).text().equals("1") ? Bytes.EMPTY : row)));
 
-        assertThatThrownBy(() -> buy(numbers(2), AMPLE)).hasMessageEndingWith("challenge 1 --row 2");
+        assertThatThrownBy(() -> buy(numbers(2), AMPLE)).hasMessageEndingWith("challenge 1 --row 1");
     }
 
     @Test

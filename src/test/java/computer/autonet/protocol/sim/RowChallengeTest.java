@@ -136,7 +136,7 @@ class RowChallengeTest {
         ProcessId id;
         try (var challenges = challenges(sim)) {
             assertThatThrownBy(() -> challenges.file(bought.challenge(), OptionalInt.of(ROWS)))
-                    .hasMessageContaining("name a row from 1 to " + ROWS);
+                    .hasMessageContaining("name a row from 0 to " + (ROWS - 1));
             id = challenges.file(bought.challenge(), OptionalInt.of(FALSE_ROW)).trial();
             // These jurors register their keys only once they are drawn.
             sim.judge(jurorsModel);
