@@ -10,12 +10,14 @@ import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.GuidePage;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Printed;
+import computer.autonet.testkit.PythonPeer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -153,11 +155,7 @@ class GuidesTest {
     @Test
     @Tag("models")
     void batch08TheEmbeddingGuideBuysWhatPredictWrites() throws Exception {
-        Path copy = PretrainedModel.fetch(ENCODER, line -> {});
-        // The terminal has its own home, so a folder of that name stands for the download.
-        Files.createDirectories(home.resolve(ENCODER).getParent());
-        Files.createSymbolicLink(home.resolve(ENCODER), copy.toAbsolutePath());
-        terminal = new GuideTerminal(home, List.of(), List.of("-Xmx2g"));
+        useRealEncoder();
         GuidePage page = read("docs/guides/embed.md");
         startNetworkAndJoin(page);
 
@@ -173,6 +171,35 @@ class GuidesTest {
                 .contains(",e383,id\n");
         terminal.service().awaitWords("serving", SECONDS);
         page.assertFinished();
+    }
+
+    @Test
+    @Tag("models")
+    void theSearchGuideFindsAPassageWithDuckDbAndProvesTheBoughtFile() throws Exception {
+        PythonPeer.interpreter();
+        useRealEncoder();
+        FileUtils.copyDirectory(
+                Path.of("docs/concepts").toFile(), home.resolve("docs/concepts").toFile());
+        GuidePage page = read("docs/guides/search.md");
+        assertThat(terminal.type(page.commands())).doesNotContain("warning");
+        terminal.type(page.commands());
+        page.assertShows(PythonPeer.run(Path.of("src/test/python/first_row.py"), home.toString(), page.next("sql")));
+
+        terminal.type(page.commands());
+        // Unlike the download, that folder is not public.
+        terminal.type(page.commands().replace("infer --model", "infer --publish-model --model"));
+        assertThat(home.resolve("data/bought.parquet")).hasSameBinaryContentAs(home.resolve("data/passages.parquet"));
+        page.assertShows(terminal.type(page.commands()));
+        assertThat(home.resolve("data/passage-3.json")).content().contains("\"embedding\"");
+        page.assertFinished();
+    }
+
+    private void useRealEncoder() throws IOException {
+        Path copy = PretrainedModel.fetch(ENCODER, line -> {});
+        // The terminal has its own home, so a folder of that name stands for the download.
+        Files.createDirectories(home.resolve(ENCODER).getParent());
+        Files.createSymbolicLink(home.resolve(ENCODER), copy.toAbsolutePath());
+        terminal = new GuideTerminal(home, List.of(), List.of("-Xmx2g"));
     }
 
     @Test

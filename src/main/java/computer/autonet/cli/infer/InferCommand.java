@@ -73,7 +73,7 @@ public final class InferCommand implements Callable<Integer> {
             names = "--input",
             paramLabel = "FILE|-|SET:INDEX",
             description =
-                    "A table, OpenAI batch lines, an image or a folder of images; for a built-in network also images of digits, fashion or an IDX folder by index.")
+                    "A table, OpenAI batch lines, an image, a Markdown file, or a folder of images or documents; for a built-in network also images of digits, fashion or an IDX folder by index.")
     String input = "";
 
     public InferCommand(CliContext equipment) {

@@ -87,7 +87,7 @@ public final class PredictCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "INPUT",
             description =
-                    "A table with the model's columns, OpenAI batch lines, an image, a folder of images, or - for standard input.")
+                    "A table with the model's columns, OpenAI batch lines, an image, a Markdown file, a folder of images or documents, or - for standard input.")
     @Nullable
     Path input;
 

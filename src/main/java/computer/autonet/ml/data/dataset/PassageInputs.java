@@ -130,7 +130,7 @@ public final class PassageInputs {
             try (var meter = ProgressMeter.start("splitting", all.size(), "files")) {
                 for (Documents.Document document : all) {
                     textOf(document).ifPresent(text -> {
-                        if (text.isBlank()) {
+                        if (TextSplitter.isBlank(text)) {
                             empty.add(document.name());
                         }
                         var whole = new EncoderInputs.Row(1, Optional.empty(), text, Map.of());
@@ -175,7 +175,7 @@ public final class PassageInputs {
 
         private void addCell(EncoderInputs.Row row, long index) {
             String text = row.text();
-            if (text.isBlank() || limit.fits(new Context(row.query(), "", ""), asRead(text))) {
+            if (TextSplitter.isBlank(text) || limit.fits(new Context(row.query(), "", ""), asRead(text))) {
                 add(row, row.line(), new Passage("", index, "", 0, text.codePointCount(0, text.length()), text));
             } else {
                 split(row, "", index, Outline.ofMarkdown(text));

@@ -1,5 +1,8 @@
 package computer.autonet.ml.data.dataset;
 
+import java.nio.file.Files;
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.document.Documents;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.FileOptions;
@@ -56,7 +59,11 @@ public final class PredictionInputs {
             TrainingColumns training,
             Consumer<String> progress,
             Consumer<InputBatch> batches) {
-        try (var check = new InputCheck(preprocessing, training, progress)) {
+        if (Documents.isMarkdown(file.path().toString()) && Files.isRegularFile(file.path())) {
+ throw DataException.malformed(file.path() + " is a Markdown document, and this model reads rows or images",
+   "give it a table or an image; documents need a pretrained text model, or --embed");
+}
+try (var check = new InputCheck(preprocessing, training, progress)) {
             read(
                     file.path(),
                     options.withFileOptions(options.fileOptions().usedFor(FileOptions.Use.INPUTS)),

@@ -110,7 +110,7 @@ public final class TextSplitter {
 
     private Break breakBefore(int at) {
         char next = text.charAt(at);
-        if (Character.isWhitespace(next) || Character.isLowSurrogate(next)) {
+        if (isSpace(next) || Character.isLowSurrogate(next)) {
             return Break.NONE;
         }
         if (outline.blocks().get(at)) {
@@ -138,7 +138,17 @@ public final class TextSplitter {
         return gap < at || CJK_PAUSES.indexOf(mark) >= 0 ? Break.WORD : Break.CHARACTER;
     }
 
-    /** Counts LF, CR LF and CR. */
+    /** Whether a text has no span. */
+public static boolean isBlank(String text) {
+ return text.chars().allMatch(TextSplitter::isSpace);
+}
+
+/** Also no-break spaces, which are all that some texts from the web have. */
+private static boolean isSpace(int c) {
+ return Character.isWhitespace(c) || Character.isSpaceChar(c);
+}
+
+/** Counts LF, CR LF and CR. */
     public static int lineEnds(String text, int start, int end) {
         int count = 0;
         for (int at = start; at < end; at++) {
@@ -150,7 +160,7 @@ public final class TextSplitter {
 
     private int skipSpace(int start, int end) {
         int at = start;
-        while (at < end && Character.isWhitespace(text.charAt(at))) {
+        while (at < end && isSpace(text.charAt(at))) {
             at++;
         }
         return at;
@@ -158,7 +168,7 @@ public final class TextSplitter {
 
     private int trimmed(int start, int end) {
         int at = end;
-        while (at > start && Character.isWhitespace(text.charAt(at - 1))) {
+        while (at > start && isSpace(text.charAt(at - 1))) {
             at--;
         }
         return at;
