@@ -6,8 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.ml.folder.ModelFolder;
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.model.bert.TinyHeads;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.TinyLlama;
@@ -121,19 +121,17 @@ class DocumentJobsTest {
     }
 
     @Test
-void aTrainedModelRefusesDocuments() throws IOException {
- model = folder.resolve("trees");
- ModelFolder.write(model, LocalModels.trees(LocalModels.PENGUINS, "species"), LocalModels.CARD);
+    void aTrainedModelRefusesDocuments() throws IOException {
+        model = folder.resolve("trees");
+        ModelFolder.write(model, LocalModels.trees(LocalModels.PENGUINS, "species"), LocalModels.CARD);
 
- assertThatThrownBy(() -> rows(file("docs/a.md", PAGE))).hasMessageContaining("is a Markdown document");
- assertThatThrownBy(() -> rows(LocalModels.PENGUINS, "--split")).hasMessageContaining("--split needs");
- try { rows(docs); } catch (RuntimeException e) { System.out.println("DOCSMSG " + e); }
- file("docs/b.md", PAGE);
- try { rows(docs); } catch (RuntimeException e) { System.out.println("DOCSMSG " + e); }
-}
+        assertThatThrownBy(() -> rows(file("docs/a.md", PAGE))).hasMessageContaining("is a Markdown document");
+        assertThatThrownBy(() -> rows(LocalModels.PENGUINS, "--split")).hasMessageContaining("--split needs");
+        assertThatThrownBy(() -> rows(docs)).hasMessageContaining("is not a table");
+    }
 
-@Test
-void aResultInTheFolderIsNeverItsInput() throws IOException {
+    @Test
+    void aResultInTheFolderIsNeverItsInput() throws IOException {
         Path readme = file("docs/README.md", "good film");
         for (int run = 0; run < 2; run++) {
             LocalModels.predict(model, docs, "--out", docs.resolve("out.csv"));

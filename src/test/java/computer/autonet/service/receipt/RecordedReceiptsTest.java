@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every release verifies these files of format 1 (RECEIPT-09). Never record them again. */
@@ -63,6 +64,16 @@ class RecordedReceiptsTest {
         assertThat(whole.problem()).isEmpty();
         assertThat(whole.rows()).isEqualTo(3);
         assertThat(ReceiptCutter.cut(RECORDED.resolve(out), input(out), 2)).isEqualTo(Files.readString(receipt(out)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"documents.parquet, documents.parquet.input", "cells.jsonl, cells.jsonl.input.csv"})
+    void receipt09RecordedDocumentsAndCellsStillGiveTheSamePassages(String out, String data) throws IOException {
+        assertThat(BoughtFileCheck.of(RECORDED.resolve(out), RECORDED.resolve(data), Optional.empty())
+                        .problem())
+                .isEmpty();
+        assertThat(ReceiptCutter.cut(RECORDED.resolve(out), RECORDED.resolve(data), 2))
+                .isEqualTo(Files.readString(receipt(out)));
     }
 
     @ParameterizedTest

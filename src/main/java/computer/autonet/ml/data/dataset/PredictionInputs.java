@@ -1,10 +1,8 @@
 package computer.autonet.ml.data.dataset;
 
-import java.nio.file.Files;
-import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.document.Documents;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.Cancellation;
+import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.column.CellInterpreter;
@@ -13,6 +11,7 @@ import computer.autonet.ml.data.dataset.encode.InputCheck;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.data.dataset.encode.RawExample;
 import computer.autonet.ml.data.dataset.encode.TableSource;
+import computer.autonet.ml.data.document.Documents;
 import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.table.NumberRows;
 import computer.autonet.ml.data.table.TableRow;
@@ -23,6 +22,7 @@ import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.TrainingColumns;
 import computer.autonet.support.ProgressMeter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,10 +60,11 @@ public final class PredictionInputs {
             Consumer<String> progress,
             Consumer<InputBatch> batches) {
         if (Documents.isMarkdown(file.path().toString()) && Files.isRegularFile(file.path())) {
- throw DataException.malformed(file.path() + " is a Markdown document, and this model reads rows or images",
-   "give it a table or an image; documents need a pretrained text model, or --embed");
-}
-try (var check = new InputCheck(preprocessing, training, progress)) {
+            throw DataException.malformed(
+                    file.path() + " is a Markdown document, and this model reads rows or images",
+                    "give it a table or an image; documents need a pretrained text model, or --embed");
+        }
+        try (var check = new InputCheck(preprocessing, training, progress)) {
             read(
                     file.path(),
                     options.withFileOptions(options.fileOptions().usedFor(FileOptions.Use.INPUTS)),

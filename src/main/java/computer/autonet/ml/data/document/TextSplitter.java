@@ -139,16 +139,16 @@ public final class TextSplitter {
     }
 
     /** Whether a text has no span. */
-public static boolean isBlank(String text) {
- return text.chars().allMatch(TextSplitter::isSpace);
-}
+    public static boolean isBlank(String text) {
+        return text.chars().allMatch(TextSplitter::isSpace);
+    }
 
-/** Also no-break spaces, which are all that some texts from the web have. */
-private static boolean isSpace(int c) {
- return Character.isWhitespace(c) || Character.isSpaceChar(c);
-}
+    /** Also no-break spaces, which are all that some texts from the web have. */
+    private static boolean isSpace(int c) {
+        return Character.isWhitespace(c) || Character.isSpaceChar(c);
+    }
 
-/** Counts LF, CR LF and CR. */
+    /** Counts LF, CR LF and CR. */
     public static int lineEnds(String text, int start, int end) {
         int count = 0;
         for (int at = start; at < end; at++) {

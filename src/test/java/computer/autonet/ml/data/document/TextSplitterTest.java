@@ -75,7 +75,7 @@ class TextSplitterTest {
                 .containsExactly("\u732b\u3002", "\u72ac\u72ac\u72ac\u72ac", "\u72ac");
         assertThat(split("\ud83d\ude00\ud83d\ude00", 3)).containsExactly("\ud83d\ude00", "\ud83d\ude00");
         assertThat(split("aa\u00a0bb\u00a0cc", 7)).containsExactly("aa\u00a0bb", "cc");
-assertThat(split("aa bb", 0)).containsExactly("aa bb");
+        assertThat(split("aa bb", 0)).containsExactly("aa bb");
     }
 
     @Test
