@@ -20,13 +20,16 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Reads documents, or the cells of a column, as one input for each passage (BATCH-20, BATCH-21). */
 public final class PassageInputs {
+    private static final int PENDING_CHARS = 1 << 20;
+
     /** What a model may read beside a passage. */
     public record Context(Optional<String> query, String file, String heading) {}
 
-    /** Whether the model reads all of a text. */
+    /** Whether the model reads all of a text. Several threads ask at once. */
     @FunctionalInterface
     public interface Limit {
         boolean fits(Context context, String text);
@@ -116,7 +119,11 @@ public final class PassageInputs {
         private final Limit limit;
         private final Sink sink;
         private final EncoderInputs.Batcher rows;
-        private long count;
+
+        /** Documents that are read, and wait to be split together. */
+        private final List<Supplier<List<EncoderInputs.Row>>> pending = new ArrayList<>();
+
+        private long pendingChars;
 
         Reading(boolean verbatim, Limit limit, Sink sink) {
             this.verbatim = verbatim;
@@ -134,12 +141,17 @@ public final class PassageInputs {
                             empty.add(document.name());
                         }
                         var whole = new EncoderInputs.Row(1, Optional.empty(), text, Map.of());
-                        split(whole, document.name(), 0, document.outline(text));
+                        pending.add(() -> split(whole, document.name(), 0, document.outline(text)));
+                        pendingChars += text.length();
                     });
+                    if (pendingChars >= PENDING_CHARS) {
+                        splitPending();
+                    }
                     meter.advance(1);
                 }
+                splitPending();
             }
-            if (count == 0) {
+            if (empty.size() == all.size()) {
                 throw new DataException(
                         DataException.Reason.DATASET_TOO_SMALL,
                         file.name() + " has no text",
@@ -170,22 +182,30 @@ public final class PassageInputs {
             var table = new DataFile(
                     file.path(), file.name(), file.options().usedFor(FileOptions.Use.VERBATIM_INPUTS), notes);
             EncoderInputs.read(
-                    table, input, pairs, query, batch -> batch.forEach(row -> addCell(row, index.getAndIncrement())));
+                    table,
+                    input,
+                    pairs,
+                    query,
+                    batch -> splitAll(batch.stream()
+                            .map(row -> cell(row, index.getAndIncrement()))
+                            .toList()));
         }
 
-        private void addCell(EncoderInputs.Row row, long index) {
+        private Supplier<List<EncoderInputs.Row>> cell(EncoderInputs.Row row, long index) {
             String text = row.text();
-            if (TextSplitter.isBlank(text) || limit.fits(new Context(row.query(), "", ""), asRead(text))) {
-                add(row, row.line(), new Passage("", index, "", 0, text.codePointCount(0, text.length()), text));
-            } else {
-                split(row, "", index, Outline.ofMarkdown(text));
-            }
+            return () -> TextSplitter.isBlank(text) || limit.fits(new Context(row.query(), "", ""), asRead(text))
+                    ? List.of(row(
+                            row,
+                            row.line(),
+                            new Passage("", index, "", 0, text.codePointCount(0, text.length()), text)))
+                    : split(row, "", index, Outline.ofMarkdown(text));
         }
 
         /** A document's passage has its own line, and a cell's that of its row. */
-        private void split(EncoderInputs.Row whole, String name, long index, Outline outline) {
+        private List<EncoderInputs.Row> split(EncoderInputs.Row whole, String name, long index, Outline outline) {
             String text = whole.text();
             var splitter = new TextSplitter(text, outline);
+            List<EncoderInputs.Row> parts = new ArrayList<>();
             long line = whole.line();
             int position = 0;
             int start = 0;
@@ -197,23 +217,34 @@ public final class PassageInputs {
                     position = span.start();
                     int end = start + text.codePointCount(position, span.end());
                     String part = text.substring(position, span.end());
-                    add(whole, line, new Passage(name, index, section.heading(), start, end, part));
+                    parts.add(row(whole, line, new Passage(name, index, section.heading(), start, end, part)));
                 }
             }
+            return parts;
         }
 
         private String asRead(String text) {
             return verbatim ? text : text.replace("\r\n", "\n").replace('\r', '\n');
         }
 
-        private void add(EncoderInputs.Row whole, long line, Passage passage) {
-            count++;
-            rows.add(new EncoderInputs.Row(
-                    line, whole.query(), asRead(passage.text()), whole.kept(), Optional.of(passage)));
+        private EncoderInputs.Row row(EncoderInputs.Row whole, long line, Passage passage) {
+            return new EncoderInputs.Row(
+                    line, whole.query(), asRead(passage.text()), whole.kept(), Optional.of(passage));
+        }
+
+        /** Splits the texts on several threads, and passes on their passages in order. */
+        private void splitAll(List<Supplier<List<EncoderInputs.Row>>> texts) {
+            texts.parallelStream().map(Supplier::get).toList().forEach(parts -> parts.forEach(rows::add));
+        }
+
+        private void splitPending() {
+            splitAll(pending);
+            pending.clear();
+            pendingChars = 0;
         }
 
         private void reject(BadRows.Rejected bad, Passage place) {
-            count++;
+            splitPending();
             rows.flush();
             sink.rejected.accept(bad, place);
         }

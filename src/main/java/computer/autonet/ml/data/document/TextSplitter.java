@@ -15,7 +15,9 @@ import java.util.stream.IntStream;
  * because a text's tokens are not the sum of its parts'.
  */
 public final class TextSplitter {
-    private static final int FIRST_WINDOW = 1 << 10;
+    /** A little more than 256 tokens of prose, so that one test usually bounds the search. */
+    private static final int FIRST_WINDOW = 1_536;
+
     private static final int MAX_WINDOW = DataLimits.MAX_ROW_CHARS / 4;
 
     private static final Pattern ITEM_OR_TABLE_ROW = Pattern.compile("\\||([-+*]|\\d{1,9}+[.)])[ \\t]");
