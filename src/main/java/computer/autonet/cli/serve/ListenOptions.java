@@ -1,5 +1,6 @@
 package computer.autonet.cli.serve;
 
+import java.util.function.Function;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.service.serve.ApiAccess;
 import computer.autonet.service.serve.ModelServer;
@@ -65,8 +66,8 @@ final class ListenOptions {
             description = "Requests that may wait; more get status 429 (default: ${DEFAULT-VALUE}).")
     int queue = 32;
 
-    /** Checks the flags and the port before the models are loaded, which may take minutes. */
-    ModelServer start(Supplier<List<ServedModel>> models, boolean onDevice) {
+    /** Checks the flags and the port before the models are loaded, which may take minutes. {@code content} gets the API key. */
+    ModelServer start(Function<Optional<String>, ModelServer.Content> content, boolean onDevice) {
         boolean buys = new GivenFlags(command).has("--budget");
         int running = Objects.requireNonNullElse(parallel, buys || onDevice ? MAX_PARALLEL : LOCAL_PARALLEL);
         requireRange("--port", port, 0, 65_535);
@@ -74,7 +75,7 @@ final class ListenOptions {
         requireRange("--queue", queue, 1, 1_000);
         Optional<String> key = key();
         return ModelServer.start(
-                address(key.isPresent()), models, new ApiAccess(key), new RequestQueue(running, queue));
+                address(key.isPresent()), () -> content.apply(key), new ApiAccess(key), new RequestQueue(running, queue));
     }
 
     static void requireRange(String flag, int value, int min, int max) {

@@ -1,5 +1,11 @@
 package computer.autonet.cli.serve;
 
+import computer.autonet.service.stored.StoreSettings;
+import computer.autonet.service.stored.ServerBatches;
+import computer.autonet.service.stored.LocalBatchEngine;
+import computer.autonet.service.stored.BuyingBatchEngine;
+import computer.autonet.service.stored.BatchEngine;
+import java.util.Optional;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.cli.device.EngineOption;
 import computer.autonet.ml.inference.ModelLoader;
@@ -58,6 +64,9 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
 
     @Mixin
     ServeMarketOptions market = new ServeMarketOptions();
+
+    @Mixin
+    StoreOptions store = new StoreOptions();
 
     @Mixin
     EngineOption compute = new EngineOption();
@@ -172,7 +181,7 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
         var known = new ModelAliases(named().stream().map(this::nameOf).toList(), aliases);
         try {
             ModelServer server =
-                    listen.start(() -> load(known), compute.choice().engine().usesDevice());
+                    listen.start(key -> content(known, key), compute.choice().engine().usesDevice());
             server.afterClose(market::close);
             return server;
         } catch (RuntimeException e) {
@@ -184,6 +193,25 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
     /** The models as the user has named them. */
     private List<String> named() {
         return sources.isEmpty() ? List.of(Objects.requireNonNullElse(project, market.id)) : sources;
+    }
+
+    private ModelServer.Content content(ModelAliases known, Optional<String> key) {
+        StoreSettings settings = store.settings(identity(key));
+        List<ServedModel> loaded = load(known);
+        BatchEngine engine =
+                market.purchase().<BatchEngine>map(BuyingBatchEngine::new).orElseGet(LocalBatchEngine::new);
+        return new ModelServer.Content(
+                loaded, Optional.of(ServerBatches.start(settings, loaded, engine, output::progress)));
+    }
+
+    /** FILES-01: what a restart keeps. The port and the budget may change. */
+    private List<String> identity(Optional<String> key) {
+        Stream<String> sorted = named().stream()
+                .map(source -> nameOf(source) + "="
+                        + (PathNames.isFolder(source) ? Path.of(source).toAbsolutePath().normalize() : source))
+                .sorted();
+        return Stream.concat(Stream.of(key.orElse(""), market.buys() ? "bought" : "local", quantization.toString()), sorted)
+                .toList();
     }
 
     private List<ServedModel> load(ModelAliases known) {

@@ -1,5 +1,6 @@
 package computer.autonet.engine.batch;
 
+import java.util.Collections;
 import computer.autonet.base.CodedException;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.Pieces;
@@ -75,14 +76,23 @@ public final class LocalPieces implements AutoCloseable {
 
     /** The results of all rows. The next piece is always under way, so that a batch never drains. Each goes to the cache at once. */
     public Iterator<RowResult> results(int pieceRows, AnswerCache cache) {
+        return results(pieceRows, cache, JobSupervisor.NONE);
+    }
+
+    /** The same for a job that may be stopped. */
+    public Iterator<RowResult> results(int pieceRows, AnswerCache cache, JobSupervisor supervisor) {
         Deque<CompletableFuture<MarketModel.Output>> running = new ArrayDeque<>();
         UnaryOperator<RowRange> cut = rest -> rows.fit(rest.first(pieceRows), Long.MAX_VALUE, format.sizes());
         return new ChunkIterator<>(rows.all(), rest -> {
             RowRange range = cut.apply(rest);
+            boolean stopped = supervisor.wantsStop();
+            if (running.isEmpty() && stopped) {
+                return Collections.nCopies((int) range.size(), JobSupervisor.unanswered());
+            }
             if (running.isEmpty()) {
                 running.add(compute(range));
             }
-            if (range.to() < rest.to()) {
+            if (range.to() < rest.to() && !stopped) {
                 running.add(compute(cut.apply(new RowRange(range.to(), rest.to()))));
             }
             List<RowResult> results =
@@ -93,6 +103,7 @@ public final class LocalPieces implements AutoCloseable {
                             .map(RowResult::of)
                             .toList();
             cache.add(AnswerCache.Source.LOCAL, rows, range, results);
+            supervisor.advanced(range.to(), rows.count());
             return results;
         });
     }

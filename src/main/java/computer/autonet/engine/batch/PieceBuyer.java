@@ -53,6 +53,7 @@ public final class PieceBuyer {
     private boolean quotesStale;
     private Optional<EarlySample> sample = Optional.empty();
     private Function<Bytes, String> choice = Bytes::toString;
+    private JobSupervisor supervisor = JobSupervisor.NONE;
     private long activeMillis;
     private Optional<RefusedException> lastFailure = Optional.empty();
     private Optional<RefusedException> tabSpent = Optional.empty();
@@ -84,6 +85,11 @@ public final class PieceBuyer {
         scheduler.limitTo(first.positions());
     }
 
+    /** Call it before {@link #run}, which then also returns when the job has been stopped. */
+    public void supervise(JobSupervisor given) {
+        supervisor = given;
+    }
+
     /** Returns when every row has a result and the sample is checked. {@code afterStep} runs whenever the journal may have changed. */
     public void run(Runnable afterStep) {
         try (loop;
@@ -98,12 +104,19 @@ public final class PieceBuyer {
                     throw audit.failedRow().get();
                 }
                 sample.ifPresent(this::judge);
-                dispatch();
+                supervisor.advanced(scheduler.doneRows(), job.rows.count());
+                boolean stopped = supervisor.wantsStop();
+                if (!stopped) {
+                    dispatch();
+                }
                 audit.extend();
                 if (scheduler.doneRows() == job.rows.count() && audit.isIdle()) {
                     return;
                 }
                 boolean idle = scheduler.openPieces().isEmpty() && audit.isIdle();
+                if (idle && stopped) {
+                    return;
+                }
                 if (idle) {
                     requireHope();
                 }

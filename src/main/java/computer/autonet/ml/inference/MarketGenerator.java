@@ -63,6 +63,11 @@ public final class MarketGenerator implements MarketModel {
                 MarketFunction.Model.travelsPacked(model.manifest()));
     }
 
+    /** Answers plain and extended requests with a model that is open already. Closing the result closes that. */
+    public static MarketModel of(TextGenerator generator) {
+        return new MarketGenerator(generator, true, false);
+    }
+
     /** Takes over an open language model, and answers as its {@link GenerationJson#extended} function does. */
     public static MarketModel extended(MarketModel model) {
         if (model instanceof SpotCheckedModel both) {

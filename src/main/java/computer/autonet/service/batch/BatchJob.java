@@ -1,5 +1,6 @@
 package computer.autonet.service.batch;
 
+import computer.autonet.engine.batch.JobSupervisor;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.market.MarketClient;
@@ -28,6 +29,7 @@ final class BatchJob implements AutoCloseable {
     private static final String PLAN = "plan";
 
     private final BatchPurchase purchase;
+    private final JobSupervisor supervisor;
     private final BatchOrder order;
     private final Consumer<String> progress;
     private final InterruptOnExit stopping = new InterruptOnExit();
@@ -39,6 +41,11 @@ final class BatchJob implements AutoCloseable {
     private boolean sampled;
 
     BatchJob(BatchPurchase purchase) {
+        this(purchase, JobSupervisor.NONE);
+    }
+
+    BatchJob(BatchPurchase purchase, JobSupervisor supervisor) {
+        this.supervisor = supervisor;
         this.purchase = purchase;
         order = purchase.order();
         progress = purchase.progress();
@@ -58,7 +65,7 @@ final class BatchJob implements AutoCloseable {
         var markets = new JobMarkets(purchase.session(), order, work);
         BatchPolicy policy = order.policy(work);
         folder = JournalFolder.open(order.journals(), id(markets, rows), policy.hasOneJournal(), progress);
-        tab = new TabPurchase(purchase, markets, folder);
+        tab = new TabPurchase(purchase, markets, folder, supervisor);
         cache = BoughtAnswers.open(purchase, markets, reuse);
         if (purchase.receipts() == FileReceipts.Mode.REQUIRED) {
             cache.requireProofs();
@@ -73,7 +80,8 @@ final class BatchJob implements AutoCloseable {
                 throw plan().original(e);
             }
         } while (plan().isTainted());
-        return plan().results(folder.journal().results());
+        BatchJournal journal = folder.journal();
+        return plan().results(supervisor.wantsStop() ? journal.results(plan().wanted().count()) : journal.results());
     }
 
     /** After {@link #run}. It lists more requests for JSON. */

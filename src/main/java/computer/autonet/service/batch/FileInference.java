@@ -1,5 +1,7 @@
 package computer.autonet.service.batch;
 
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.engine.batch.JobSupervisor;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.CodedException;
 import computer.autonet.engine.batch.AnswerCache;
@@ -55,9 +57,16 @@ public final class FileInference {
     private final JobModel model;
     private final FileRequest request;
     private final Consumer<String> progress;
+    private final JobSupervisor supervisor;
     private final Set<String> warnings = new LinkedHashSet<>();
 
     public FileInference(JobModel model, FileRequest request, Consumer<String> progress) {
+        this(model, request, progress, JobSupervisor.NONE);
+    }
+
+    /** A job that {@code supervisor} stops gives its other rows an error, so its request must keep going. */
+    public FileInference(JobModel model, FileRequest request, Consumer<String> progress, JobSupervisor supervisor) {
+        this.supervisor = supervisor;
         this.model = model;
         this.request = request;
         this.progress = progress;
@@ -133,7 +142,17 @@ public final class FileInference {
         return runInPieces(request.task(model, this::note), cache);
     }
 
+    /** The same with a function that is loaded already, and that answers extended requests if it generates. It is closed afterwards. */
+    public JobResult runOn(Supplier<MarketModel> loaded, int pieceRows, CacheSettings cache) {
+        return runInPieces(request.task(model, this::note), cache, answering -> loaded, pieceRows);
+    }
+
     private JobResult runInPieces(FileTask task, CacheSettings settings) {
+        return runInPieces(task, settings, JobModel::local, LOCAL_PIECE_ROWS);
+    }
+
+    private JobResult runInPieces(
+            FileTask task, CacheSettings settings, Function<JobModel, Supplier<MarketModel>> function, int cpuRows) {
         try (var rows = new RowSpool();
                 var lines = new InputLines()) {
             InputCounts counts = read(task, rows, lines);
@@ -145,18 +164,18 @@ public final class FileInference {
             boolean onDevice = model.device().isPresent();
             AnswerFolder folder = cheap || onDevice ? settings.computed().disabled() : settings.computed();
             PieceFormat format = onDevice ? task.deviceFormat() : task.format();
-            int pieceRows = onDevice ? format.sizes().maxRows() : LOCAL_PIECE_ROWS;
+            int pieceRows = onDevice ? format.sizes().maxRows() : cpuRows;
             try (var cache =
                             new AnswerCache(folder, RowIdentities.of(model).within("local"), source -> true, progress);
                     var plan = new RowPlan(rows, cache);
-                    var local = new LocalPieces(plan.wanted(), format, answering.local())) {
+                    var local = new LocalPieces(plan.wanted(), format, function.apply(answering))) {
                 RowReuse.describe(plan, rows, cache).ifPresent(progress);
                 JobOutput output = write(
                         task,
                         rows,
                         lines,
                         "predicting",
-                        () -> whileTrusted(plan.results(local.results(pieceRows, cache))));
+                        () -> whileTrusted(plan.results(local.results(pieceRows, cache, supervisor))));
                 return new JobResult(model, request.output(), output, findings(counts, lines), RowReuse.of(plan));
             }
         }
@@ -185,7 +204,7 @@ public final class FileInference {
             task.requireDeliverable(lines);
             JobModel answering = task.answering(model);
             Optional<FileReceipts> receipts = FileReceipts.plan(model, request, purchase, this::note);
-            try (var job = new BatchJob(purchase)) {
+            try (var job = new BatchJob(purchase, supervisor)) {
                 if (model.generates() && !request.prompts().choices().isEmpty()) {
                     job.expectVariedAnswers();
                 }
@@ -281,15 +300,18 @@ public final class FileInference {
     private InputCounts read(FileTask task, RowSpool rows, InputLines lines) {
         task.read(rows, lines);
         InputCounts counts = task.counts();
+        var failed = new AtomicLong();
         if (request.keepGoing()) {
             var none = new RowResult(Bytes.EMPTY, Optional.empty());
             lines.join(Stream.generate(() -> none).iterator(), (line, outputs) -> {
                 if (!line.error().isEmpty()) {
+                    failed.incrementAndGet();
                     counts.addFailed(line.origin(), line.error());
                 }
             });
         }
         counts.warn(lines.count(), this::note);
+        supervisor.read(rows, failed.get());
         return counts;
     }
 

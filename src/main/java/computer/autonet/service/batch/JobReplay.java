@@ -1,5 +1,6 @@
 package computer.autonet.service.batch;
 
+import java.util.function.IntConsumer;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.engine.batch.BatchRow;
@@ -103,6 +104,12 @@ public final class JobReplay implements AutoCloseable {
                 batchLine.isPresent(),
                 batchLine.or(() -> Optional.ofNullable(sources.get(index))),
                 line.kept());
+    }
+
+    /** After {@link #read}: passes on the number of rows of each input. */
+    public void forEachRowCount(IntConsumer action) {
+        var none = new RowResult(Bytes.EMPTY, Optional.empty());
+        lines.join(Stream.generate(() -> none).iterator(), (line, outputs) -> action.accept(line.rows()));
     }
 
     /** Instead of {@link #read}: the job has one input, with these rows. */

@@ -1,5 +1,6 @@
 package computer.autonet.service.batch;
 
+import computer.autonet.engine.batch.JobSupervisor;
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Freshness;
@@ -42,13 +43,16 @@ final class TabPurchase {
     private final BatchPolicy policy;
     private final BatchJournal journal;
     private final Amount earlierCost;
+    private final JobSupervisor supervisor;
     private BatchOrder order;
+    private Amount committed = Amount.ZERO;
     private JobMarkets markets;
     private Optional<MarketClient> market;
     private Optional<RefusedException> fault = Optional.empty();
     private boolean tabsClosed;
 
-    TabPurchase(BatchPurchase purchase, JobMarkets markets, JournalFolder folder) {
+    TabPurchase(BatchPurchase purchase, JobMarkets markets, JournalFolder folder, JobSupervisor supervisor) {
+        this.supervisor = supervisor;
         session = purchase.session();
         order = purchase.order();
         progress = purchase.progress();
@@ -78,7 +82,9 @@ final class TabPurchase {
     /** Returns when the journal has a result for each row. All calls together spend at most the budget. */
     void buy(RowPlan plan, AnswerCache cache) {
         RowSpool rows = plan.wanted();
-        if (rows.count() == 0) {
+        // A stopped job locks money only to collect and check what an earlier run has ordered.
+        boolean canCollect = journal.hasPurchases() && order.budget().filter(Amount::isZero).isEmpty();
+        if (rows.count() == 0 || (supervisor.wantsStop() && !canCollect)) {
             if (mayHaveTab()) {
                 BuyerTabs tabs = tabs(market.orElseThrow());
                 closeQuietly(() -> tabs.closeAll(journal));
@@ -109,6 +115,12 @@ final class TabPurchase {
                 && journal.tab().filter(BatchJournal.Tab::spent).isPresent();
         tabsClosed = false;
         BuyerTabs.Funds funds = ownTab || refill ? tabs.lockFor(journal) : tabs.reuseOrLock();
+        Amount before = journal.cost();
+        commit(committed.plus(funds.available()));
+        Consumer<Amount> refunded = left -> {
+            Amount paid = journal.cost().minus(before).min(funds.available());
+            commit(committed.minus(left.min(funds.available().minus(paid))));
+        };
         try {
             journal.setTab(new BatchJournal.Tab(funds.tab(), false));
 
@@ -116,9 +128,9 @@ final class TabPurchase {
         } finally {
             if (ownTab && continued) {
                 // An earlier run's lock may have arrived only after this run began.
-                closeQuietly(() -> tabs.closeAll(journal));
+                closeQuietly(() -> refunded.accept(tabs.closeAll(journal)));
             } else if (ownTab || (funds.isNew() && Thread.currentThread().isInterrupted())) {
-                closeQuietly(() -> tabs.close(funds.tab()));
+                closeQuietly(() -> refunded.accept(tabs.close(funds.tab())));
             }
         }
         if (!journal.unresolved().isEmpty()) {
@@ -126,6 +138,11 @@ final class TabPurchase {
                     + Plural.count(journal.unresolved().size(), "unanswered request")
                     + "; only an answer before the deadline is charged");
         }
+    }
+
+    private void commit(Amount total) {
+        committed = total;
+        supervisor.committed(total);
     }
 
     private BuyerTabs tabs(MarketClient at) {
@@ -143,7 +160,10 @@ final class TabPurchase {
 
     private MarketClient createMarket() {
         return markets.create(
-                price -> order = order.withBudget(BuyerTabs.budget(order).minus(price)), progress);
+                price -> {
+                    order = order.withBudget(BuyerTabs.budget(order).minus(price));
+                    commit(committed.plus(price));
+                }, progress);
     }
 
     private void announce(RowSpool rows, BuyerTabs tabs, AnswerCache cache) {
@@ -189,6 +209,7 @@ final class TabPurchase {
                     session.client().timer()::millis,
                     progress);
             var buyer = new PieceBuyer(job, patient, new SecureRandom());
+            buyer.supervise(supervisor);
             plan.sample()
                     .ifPresent(sample -> buyer.startWith(
                             sample,

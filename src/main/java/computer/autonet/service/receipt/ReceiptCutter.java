@@ -1,5 +1,7 @@
 package computer.autonet.service.receipt;
 
+import java.util.function.Consumer;
+import java.util.Optional;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.engine.batch.PieceProof;
 import computer.autonet.ml.inference.EmbeddingDefaults;
@@ -49,6 +51,28 @@ public final class ReceiptCutter {
         }
     }
 
+    /** Passes on the signed rows of each input of a file of batch lines, in one pass; empty if it has none. They are not verified. */
+    public static void cutAll(Path out, Path data, Consumer<Optional<RowReceipt>> action) {
+        try (var file = new BoughtFile(out)) {
+            file.read(data, Path.of(file.copyName()), -1).forEachRowCount(count -> {
+                List<SignedRow> rows = new ArrayList<>();
+                for (int i = 0; i < count; i++) {
+                    BoughtFile.Row row = file.next(true).orElseThrow();
+                    row.proof().ifPresent(proof -> rows.add(withPath(row, proof)));
+                }
+                action.accept(Optional.of(new RowReceipt(file.model(), rows, MarketJson.object()))
+                        .filter(any -> !rows.isEmpty()));
+            });
+        } catch (BoughtFile.Mismatch e) {
+            throw e.asError();
+        }
+    }
+
+    private static SignedRow withPath(BoughtFile.Row row, PieceProof proof) {
+        int index = row.entry().index();
+        return new SignedRow(row.leaf().orElseThrow(), index, proof.tree().path(index), proof.command());
+    }
+
     /** Writes a receipt, but never over one of the files that it came from. */
     public static void save(String receipt, Path target, Path out, Path data) {
         try {
@@ -91,9 +115,7 @@ public final class ReceiptCutter {
         PieceProof proof = found.proof()
                 .orElseThrow(() -> noReceipt(
                         row, "has no signed answer", "if it has a result, buy it again with infer --receipts"));
-        int index = found.entry().index();
-        var signed =
-                new SignedRow(found.leaf().orElseThrow(), index, proof.tree().path(index), proof.command());
+        SignedRow signed = withPath(found, proof);
         if (signed.signed().isEmpty()) {
             throw new BoughtFile.Mismatch("row " + row + " has another input or output than its provider signed");
         }

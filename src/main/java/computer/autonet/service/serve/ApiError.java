@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A refusal with the status code and error object that OpenAI's clients expect. */
-final class ApiError extends RuntimeException {
+public final class ApiError extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final Logger LOG = LoggerFactory.getLogger(ApiError.class);
     private static final int MAX_QUOTED = 100;
@@ -25,7 +25,7 @@ final class ApiError extends RuntimeException {
     private final String code;
     private final @Nullable String parameter;
 
-    ApiError(int status, String code, @Nullable String parameter, String message) {
+    public ApiError(int status, String code, @Nullable String parameter, String message) {
         this(status, code, parameter, message, null);
     }
 
@@ -36,7 +36,7 @@ final class ApiError extends RuntimeException {
         this.parameter = parameter;
     }
 
-    static ApiError invalid(String parameter, String expected) {
+    public static ApiError invalid(String parameter, String expected) {
         return new ApiError(400, "invalid_value", parameter, "'" + parameter + "' must be " + expected);
     }
 
@@ -76,7 +76,7 @@ final class ApiError extends RuntimeException {
     }
 
     /** BUY-09: the error for a purchase that has failed with one of Autonet's codes. */
-    static ApiError bought(String code, String problem, String remedy) {
+    public static ApiError bought(String code, String problem, String remedy) {
         String message = problem + "; " + remedy;
         return switch (code) {
             case "CONTEXT_EXCEEDED" -> contextExceeded(null, message);
@@ -102,12 +102,12 @@ final class ApiError extends RuntimeException {
     }
 
     /** A client's text, short enough for a message. */
-    static String quote(String text) {
+    public static String quote(String text) {
         return "'" + (text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) + "..." : text) + "'";
     }
 
     /** An unexpected failure is logged, and not shown to the client. */
-    static ApiError of(Throwable failure) {
+    public static ApiError of(Throwable failure) {
         Throwable cause = Causes.of(failure);
         if (cause instanceof ApiError known) {
             return known;
@@ -126,7 +126,11 @@ final class ApiError extends RuntimeException {
                 status, code, name, String.valueOf(getMessage()).replace(quote(parameter), quote(name)), getCause());
     }
 
-    Optional<String> parameter() {
+    public String code() {
+        return code;
+    }
+
+    public Optional<String> parameter() {
         return Optional.ofNullable(parameter);
     }
 
@@ -147,11 +151,11 @@ final class ApiError extends RuntimeException {
         };
     }
 
-    HttpResponse toResponse() {
+    public HttpResponse toResponse() {
         HttpResponse response = ApiResponder.json(toJson())
                 .withStatus(StatusCodes.lookup(status).orElse(StatusCodes.BAD_REQUEST));
         // OpenAI's clients would retry, in vain or at the risk of paying twice.
-        if (status == 502 || code.equals(QUOTA)) {
+        if (status == 502 || status == 409 || code.equals(QUOTA)) {
             return response.addHeader(RawHeader.create("X-Should-Retry", "false"));
         }
         return switch (status) {

@@ -1,5 +1,6 @@
 package computer.autonet.service.serve;
 
+import java.util.ArrayList;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -36,8 +37,10 @@ final class ApiRoutes {
     static final int MAX_BODY_BYTES = 8 << 20;
 
     private static final String MODELS = "/v1/models";
+    private static final String HEALTH = "/health";
+    private static final String COHERE_RERANK = "/v2/rerank";
     private static final String RECEIPTS = "/v1/receipts/";
-    private static final List<String> POST_PATHS = List.of(CHAT, COMPLETIONS, RESPONSES, EMBEDDINGS, RERANK, PREDICT);
+    private static final List<String> POST_PATHS = List.of(CHAT, COMPLETIONS, RESPONSES, EMBEDDINGS, RERANK, COHERE_RERANK, PREDICT);
     private static final Pattern FILE_TYPE =
             Pattern.compile("image/.*|text/(csv|tab-separated-values)|application/(x-ndjson|jsonl)");
     private static final Duration BODY_TIMEOUT = Duration.ofMinutes(1);
@@ -55,19 +58,27 @@ final class ApiRoutes {
     private final EventBuffers unread = new EventBuffers(MAX_UNREAD_BYTES);
     private final UnreadAnswers answers = new UnreadAnswers(MAX_UNREAD_BYTES, Duration.ofSeconds(10));
     private final List<ServedModel> models;
+    private final Optional<StoredRoutes> stored;
     private final ApiAccess access;
     private final RequestQueue queue;
     private final Materializer materializer;
     private final long startSeconds = Instant.now().getEpochSecond();
 
-    ApiRoutes(List<ServedModel> models, ApiAccess access, RequestQueue queue, Materializer materializer) {
-        this.models = models;
+    ApiRoutes(ModelServer.Content content, ApiAccess access, RequestQueue queue, Materializer materializer) {
+        this.models = content.models();
+        this.stored = content.stored();
         this.access = access;
         this.queue = queue;
         this.materializer = materializer;
     }
 
     CompletionStage<HttpResponse> answer(HttpRequest request, BooleanSupplier disconnected) {
+        // A probe has no key, and learns nothing but that the models are loaded.
+        if (request.getUri().path().equals(HEALTH) && request.method().value().equals("GET")) {
+            return withoutBody(
+                    request,
+                    ApiResponder.json(JsonNodeFactory.instance.objectNode().put("status", "ok")));
+        }
         CompletionStage<HttpResponse> response;
         try {
             access.check(request);
@@ -83,16 +94,23 @@ final class ApiRoutes {
             return withoutBody(request, HttpResponse.create().withStatus(StatusCodes.NO_CONTENT));
         }
         String path = "/" + String.join("/", request.getUri().pathSegments());
+        var kept = stored.flatMap(routes -> routes.answer(path, request, materializer));
+        if (kept.isPresent()) {
+            return kept.get().exceptionally(failure -> ApiError.of(failure).toResponse());
+        }
         boolean listing = path.equals(MODELS) || path.startsWith(MODELS + "/");
         boolean receipt = path.startsWith(RECEIPTS);
-        if (!listing && !receipt && !POST_PATHS.contains(path)) {
+        boolean reads = listing || receipt || path.equals(HEALTH);
+        if (!reads && !POST_PATHS.contains(path)) {
+            List<String> known = new ArrayList<>(POST_PATHS);
+            stored.ifPresent(routes -> known.addAll(routes.paths()));
             throw new ApiError(
                     404,
                     "unknown_url",
                     null,
-                    "there is no " + ApiError.quote(path) + "; use " + MODELS + ", " + String.join(", ", POST_PATHS));
+                    "there is no " + ApiError.quote(path) + "; use " + MODELS + ", " + String.join(", ", known));
         }
-        String method = listing || receipt ? "GET" : "POST";
+        String method = reads ? "GET" : "POST";
         if (!request.method().value().equals(method)) {
             return withoutBody(
                     request,
@@ -136,7 +154,8 @@ final class ApiRoutes {
         switch (path) {
             case PREDICT -> predictions(model, responder).answerJson(fields);
             case EMBEDDINGS -> EmbeddingEndpoint.answer(model, fields, responder);
-            case RERANK -> model.require(model.reranker()).rerank(model.name(), fields, responder);
+            case RERANK, COHERE_RERANK ->
+                model.require(model.reranker()).rerank(model.name(), fields, path.equals(COHERE_RERANK), responder);
             case RESPONSES -> ResponsesEndpoint.answer(model, fields, responses, responder);
             default -> CompletionEndpoint.answer(model, path.equals(CHAT), fields, responder);
         }
@@ -154,6 +173,10 @@ final class ApiRoutes {
     }
 
     private ServedModel find(Optional<String> name) {
+        return find(models, name);
+    }
+
+    static ServedModel find(List<ServedModel> models, Optional<String> name) {
         String remedy = "; use "
                 + models.stream().map(model -> "'" + model.name() + "'").collect(Collectors.joining(" or "));
         if (name.isEmpty() && models.size() > 1) {

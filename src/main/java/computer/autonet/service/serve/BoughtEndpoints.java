@@ -121,6 +121,11 @@ public final class BoughtEndpoints {
         }
 
         @Override
+        public void requireWhole(List<String> texts) {
+            var unused = accepted.encode(encoder.tokenizer, texts);
+        }
+
+        @Override
         public int width() {
             return encoder.width;
         }

@@ -11,6 +11,9 @@ interface EmbeddingModel extends AutoCloseable {
     /** {@code beforeBatch} may throw to cancel the rest. */
     Result embed(List<String> texts, Runnable beforeBatch);
 
+    /** Refuses the texts that {@link #embed} would refuse for their length. */
+    void requireWhole(List<String> texts);
+
     /** The length of a vector. */
     int width();
 

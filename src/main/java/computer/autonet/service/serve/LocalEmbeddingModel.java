@@ -1,5 +1,10 @@
 package computer.autonet.service.serve;
 
+import java.util.stream.IntStream;
+import java.util.Optional;
+import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.market.Pieces;
+import computer.autonet.port.market.MarketModel;
 import computer.autonet.ml.data.text.SentenceTokenizer;
 import computer.autonet.ml.inference.EmbeddingDefaults;
 import computer.autonet.ml.inference.ModelFailover;
@@ -52,11 +57,34 @@ final class LocalEmbeddingModel implements EmbeddingModel {
         if (!sequences.stream().allMatch(encoder.current()::reads)) {
             throw ApiError.invalid("input", "a text with at least one token, and none outside the model's vocabulary");
         }
+        return new Result(
+                vectors(sequences, beforeBatch),
+                sequences.stream().mapToInt(ids -> ids.length).sum());
+    }
+
+    private List<float[]> vectors(List<int[]> sequences, Runnable beforeBatch) {
         synchronized (modelLock) {
-            return new Result(
-                    encoder.apply(open -> open.embed(sequences, normalizes, beforeBatch)),
-                    sequences.stream().mapToInt(ids -> ids.length).sum());
+            return encoder.apply(open -> open.embed(sequences, normalizes, beforeBatch));
         }
+    }
+
+    @Override
+    public void requireWhole(List<String> texts) {
+        var unused = accepted.encode(tokenizer, texts);
+    }
+
+    /** Answers a batch job's pieces of texts. */
+    MarketModel rows() {
+        return LoadedFunction.answering(
+                row -> Optional.of(tokenizer.encode(Pieces.Row.of(row).text())).filter(encoder.current()::reads),
+                (List<int[]> sequences, Runnable beforeBatch) -> {
+                    List<float[]> vectors = vectors(sequences, beforeBatch);
+                    return IntStream.range(0, vectors.size())
+                            .mapToObj(i -> Optional.of(vectors.get(i))
+                                    .filter(PieceRows::isFinite)
+                                    .map(vector -> new PieceRows.Embedding(sequences.get(i).length, vector).toBytes()))
+                            .toList();
+                });
     }
 
     @Override

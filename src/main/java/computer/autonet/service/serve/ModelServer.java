@@ -62,8 +62,11 @@ public final class ModelServer implements AutoCloseable {
             }
             """;
 
+    /** What a server answers with. */
+    public record Content(List<ServedModel> models, Optional<StoredRoutes> stored) {}
+
     private final ActorSystem system;
-    private final List<ServedModel> models;
+    private final Content content;
     private final RequestQueue queue;
     private final ApiRoutes routes;
     private final InetSocketAddress address;
@@ -71,12 +74,12 @@ public final class ModelServer implements AutoCloseable {
 
     /** Starts to listen. Closing the server closes the models. */
     public ModelServer(InetSocketAddress requested, List<ServedModel> models, ApiAccess access, RequestQueue queue) {
-        this(newSystem(), requested, models, access, queue);
+        this(newSystem(), requested, new Content(models, Optional.empty()), access, queue);
     }
 
     /** The same, and prepares the HTTP stack while this thread loads the models: both take seconds. */
     public static ModelServer start(
-            InetSocketAddress requested, Supplier<List<ServedModel>> loader, ApiAccess access, RequestQueue queue) {
+            InetSocketAddress requested, Supplier<Content> loader, ApiAccess access, RequestQueue queue) {
         // SLF4J prints warnings if one thread logs while another initializes it.
         LoggerFactory.getILoggerFactory();
         CompletableFuture<ActorSystem> system = CompletableFuture.supplyAsync(
@@ -84,14 +87,14 @@ public final class ModelServer implements AutoCloseable {
                 task -> DaemonThreads.named("autonet-http-start")
                         .newThread(task)
                         .start());
-        List<ServedModel> models;
+        Content content;
         try {
-            models = loader.get();
+            content = loader.get();
         } catch (RuntimeException e) {
             var unused = system.thenAccept(ActorSystem::terminate);
             throw e;
         }
-        return new ModelServer(system.join(), requested, models, access, queue);
+        return new ModelServer(system.join(), requested, content, access, queue);
     }
 
     /** Also loads what the first connection would wait for. */
@@ -105,13 +108,13 @@ public final class ModelServer implements AutoCloseable {
     private ModelServer(
             ActorSystem system,
             InetSocketAddress requested,
-            List<ServedModel> models,
+            Content content,
             ApiAccess access,
             RequestQueue queue) {
         this.system = system;
-        this.models = models;
+        this.content = content;
         this.queue = queue;
-        this.routes = new ApiRoutes(models, access, queue, Materializer.matFromSystem(system));
+        this.routes = new ApiRoutes(content, access, queue, Materializer.matFromSystem(system));
         try {
             this.address = Tcp.get(system)
                     .bind(
@@ -186,8 +189,9 @@ public final class ModelServer implements AutoCloseable {
         system.terminate();
         awaitTermination();
         // A tokenizer's native memory must not be freed under a running request.
-        if (queue.shutdown()) {
-            models.forEach(ServedModel::close);
+        boolean stopped = content.stored.map(StoredRoutes::stop).orElse(true);
+        if (queue.shutdown() && stopped) {
+            content.models.forEach(ServedModel::close);
         }
         afterClose.run();
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 
 /** The fields of a JSON request. It remembers which were read, so that no parameter is silently ignored. Null means absent. */
-final class RequestFields {
+public final class RequestFields {
     /** Bounds the parsed tree, which is many times as large as its text. */
     private static final int MAX_JSON_TOKENS = 1_000_000;
 
@@ -43,7 +43,7 @@ final class RequestFields {
         return new RequestFields(request, "");
     }
 
-    static RequestFields parse(byte[] body) {
+    public static RequestFields parse(byte[] body) {
         try {
             return new RequestFields(JSON.readTree(JsonBody.text(body, ContentTypes.APPLICATION_JSON)), "");
         } catch (Problem e) {
@@ -68,19 +68,19 @@ final class RequestFields {
     }
 
     /** An object within a request, which errors call by its {@code path}. */
-    static RequestFields nested(JsonNode object, String path) {
+    public static RequestFields nested(JsonNode object, String path) {
         if (!object.isObject()) {
             throw ApiError.invalid(path, "an object");
         }
         return new RequestFields(object, path + ".");
     }
 
-    Optional<JsonNode> optional(String name) {
+    public Optional<JsonNode> optional(String name) {
         read.add(name);
         return Optional.ofNullable(object.get(name)).filter(value -> !value.isNull());
     }
 
-    JsonNode required(String name) {
+    public JsonNode required(String name) {
         return optional(name)
                 .orElseThrow(() -> new ApiError(
                         400, "missing_required_parameter", prefix + name, "'" + prefix + name + "' is required"));
@@ -94,7 +94,7 @@ final class RequestFields {
         return value;
     }
 
-    Optional<String> text(String name) {
+    public Optional<String> text(String name) {
         return checked(name, JsonNode::isTextual, "a string").map(JsonNode::asText);
     }
 
@@ -156,7 +156,7 @@ final class RequestFields {
         Stream.of(names).filter(name -> neutral.test(object.path(name))).forEach(read::add);
     }
 
-    void refuseUnread() {
+    public void refuseUnread() {
         for (Map.Entry<String, JsonNode> field : object.properties()) {
             if (!read.contains(field.getKey()) && !field.getValue().isNull()) {
                 String name = prefix + field.getKey();

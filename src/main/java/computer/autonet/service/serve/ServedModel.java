@@ -1,5 +1,9 @@
 package computer.autonet.service.serve;
 
+import computer.autonet.port.language.GenerationSettings;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -11,6 +15,7 @@ import java.util.stream.Stream;
  * @param textHead of a pretrained reranker or text classifier
  * @param ignoresOptionalTools whether a model that cannot call tools answers a chat that merely offers some
  * @param aliases further names that select it
+ * @param functions of a local model, by the endpoints that take batches
  * @param views present if its answers are bought; gives the model for one request
  */
 public record ServedModel(
@@ -21,14 +26,15 @@ public record ServedModel(
         Optional<ServedTextHead> textHead,
         boolean ignoresOptionalTools,
         List<String> aliases,
-        Optional<Function<BuyingRequest, ServedModel>> views)
+        Optional<Function<BuyingRequest, ServedModel>> views,
+        Map<String, LoadedFunction> functions)
         implements AutoCloseable {
     public ServedModel(
             String name,
             Optional<CompletionModel> generator,
             Optional<EmbeddingModel> embeddings,
             Optional<PredictionModel> predictions) {
-        this(name, generator, embeddings, predictions, Optional.empty(), false, List.of(), Optional.empty());
+        this(name, generator, embeddings, predictions, Optional.empty(), false, List.of(), Optional.empty(), Map.of());
     }
 
     static ServedModel of(String name, CompletionModel generator) {
@@ -48,7 +54,8 @@ public record ServedModel(
                 head,
                 false,
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                Map.of());
     }
 
     /** All views share their tokenizer, so only the result is closed. */
@@ -58,7 +65,48 @@ public record ServedModel(
 
     private ServedModel with(
             boolean ignoring, List<String> others, Optional<Function<BuyingRequest, ServedModel>> viewer) {
-        return new ServedModel(name, generator, embeddings, predictions, textHead, ignoring, others, viewer);
+        return new ServedModel(name, generator, embeddings, predictions, textHead, ignoring, others, viewer, functions);
+    }
+
+    /** Adds the function behind some of its endpoints. */
+    ServedModel withFunction(LoadedFunction function, String... paths) {
+        Map<String, LoadedFunction> all = new HashMap<>(functions);
+        Stream.of(paths).forEach(path -> all.put(path, function));
+        return new ServedModel(
+                name, generator, embeddings, predictions, textHead, ignoresOptionalTools, aliases, views, all);
+    }
+
+    /** The model that a request names. Throws an {@link ApiError}. */
+    public static ServedModel find(List<ServedModel> models, Optional<String> name) {
+        return ApiRoutes.find(models, name);
+    }
+
+    /** The endpoints that take batches. */
+    public List<String> batchEndpoints() {
+        return endpoints().stream().filter(path -> !path.equals(ApiRoutes.PREDICT)).toList();
+    }
+
+    /** What a batch line gets for the settings that it omits. Empty unless the model generates. */
+    public Optional<GenerationSettings> batchDefaults(String endpoint, long seed) {
+        return generator.map(model -> new GenerationSettings(
+                endpoint.equals(ApiRoutes.COMPLETIONS) ? model.defaultTextTokens() : BoughtCompletionModel.FIRST_TOKENS,
+                model.defaultTemperature(),
+                model.defaultTopP(),
+                seed,
+                List.of(),
+                0));
+    }
+
+    /** Throws an {@link ApiError} for a batch line whose texts a live request could not have, because a job would cut them. */
+    public void requireWholeTexts(String endpoint, JsonNode body) {
+        if (endpoint.equals(ApiRoutes.EMBEDDINGS)) {
+            EmbeddingModel encoder = require(embeddings);
+            encoder.requireWhole(EmbeddingRequest.ofBatchLine(body, encoder.width()).texts().stream()
+                    .map(encoder.defaults().prefix()::concat)
+                    .toList());
+        } else if (endpoint.equals(ApiRoutes.RERANK)) {
+            var unused = require(reranker()).pairs(RerankRequest.ofBatchLine(body), ServedTextHead.Cuts.NONE);
+        }
     }
 
     public ServedModel ignoringOptionalTools() {

@@ -1,5 +1,13 @@
 package computer.autonet.service.serve;
 
+import computer.autonet.support.Interruptibly;
+import computer.autonet.ml.inference.BaseFunctions;
+import computer.autonet.ml.inference.MarketGenerator;
+import computer.autonet.port.language.TextGenerator;
+import computer.autonet.port.market.LocalFunction;
+import computer.autonet.port.market.MarketFunction;
+import computer.autonet.port.market.MarketModel;
+import java.util.function.Supplier;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.hub.PretrainedModel;
@@ -37,6 +45,12 @@ import java.util.function.Consumer;
 /** Finds the models that a server runs in this process, and gives each its endpoints. One that cannot have the quantization is refused. */
 public record ServedModels(
         ModelLoader loader, Quantization quantization, ServedTexts texts, Consumer<String> progress) {
+    /** The rows in a piece of a batch, which a live request may have to wait for. */
+    private static final int BATCH_PROMPTS = 4;
+
+    private static final int BATCH_TEXTS = 32;
+    private static final int DEVICE_FACTOR = 8;
+
     /** The settings for one of a server's sources. If any of them is a language model, only those are quantized. */
     public ServedModels among(List<String> sources, String source) {
         if (quantization == Quantization.NONE
@@ -119,11 +133,39 @@ public record ServedModels(
         boolean normalizes = EmbeddingNotes.normalizes(declared, EncoderUse.OWN_JOB);
         EmbeddingNotes.forServer(declared).forEach(progress);
         Map<String, byte[]> files = EmbeddingDefaults.of(declared).addTo(pretrained.textFiles());
-        return new ServedModel(
-                name,
-                Optional.empty(),
-                Optional.of(new LocalEmbeddingModel(encoder, files, encoder, normalizes, texts)),
-                Optional.empty());
+        var vectors = new LocalEmbeddingModel(encoder, files, encoder, normalizes, texts);
+        return withVectors(
+                new ServedModel(name, Optional.empty(), Optional.of(vectors), Optional.empty()),
+                () -> describeEncoder(pretrained));
+    }
+
+    /** It reads the weights once more, for their hashes. */
+    private LoadedFunction.Description describeEncoder(PretrainedModel pretrained) {
+        LocalFunction local = BaseFunctions.of(
+                pretrained.folder().toString(),
+                quantization,
+                new EncoderUse(true, Optional.empty(), Optional.empty()),
+                note -> {});
+        var model = (MarketFunction.Model) local.function();
+        return new LoadedFunction.Description(
+                model.manifest(),
+                model.id().hash(),
+                Interruptibly.join(local.blobs().readAll(model.manifest().preprocessing())));
+    }
+
+    private static Supplier<LoadedFunction.Description> describe(SavedModel saved) {
+        var description = new LoadedFunction.Description(saved.manifest(), saved.id().hash(), saved.preprocessing());
+        return () -> description;
+    }
+
+    private ServedModel withVectors(ServedModel model, Supplier<LoadedFunction.Description> description) {
+        return model.embeddings().orElse(null) instanceof LocalEmbeddingModel vectors
+                ? model.withFunction(function(description, vectors.rows(), BATCH_TEXTS), ApiRoutes.EMBEDDINGS)
+                : model;
+    }
+
+    private LoadedFunction function(Supplier<LoadedFunction.Description> description, MarketModel rows, int cpuRows) {
+        return new LoadedFunction(description, rows, loader.device().isPresent() ? DEVICE_FACTOR * cpuRows : cpuRows);
     }
 
     /** The encoder under the head embeds as well. A reranker's decoder does not. */
@@ -141,13 +183,19 @@ public record ServedModels(
             progress.accept("warning: the token classification head of " + name
                     + " is not served, only its encoder's vectors; predict tags entities");
         }
-        return ServedModel.of(
+        ServedModel served = ServedModel.of(
                 name,
                 Quantization.isEncoder(saved.manifest())
                         ? Optional.of(new LocalEmbeddingModel(
                                 model.map(TextHeadModel::embeddings), pretrained.textFiles(), model, true, texts))
                         : Optional.empty(),
                 head);
+        return withVectors(
+                served.reranker()
+                        .map(ranker -> served.withFunction(
+                                function(describe(saved), ranker.rows(), BATCH_TEXTS), ApiRoutes.RERANK))
+                        .orElse(served),
+                () -> describeEncoder(pretrained));
     }
 
     /** Downloads a project's model, so that requests never wait for a node's training thread. */
@@ -179,7 +227,14 @@ public record ServedModels(
 
     private ServedModel open(String name, SavedModel saved, TrainingColumns training) {
         if (LanguageModels.generatesText(saved.manifest())) {
-            return ServedModel.of(name, new LocalCompletionModel(loader.generator(quantization.apply(saved))));
+            SavedModel rounded = quantization.apply(saved);
+            TextGenerator generator = loader.generator(rounded);
+            return ServedModel.of(name, new LocalCompletionModel(generator))
+                    .withFunction(
+                            function(describe(rounded), MarketGenerator.of(generator), BATCH_PROMPTS),
+                            ApiRoutes.CHAT,
+                            ApiRoutes.COMPLETIONS,
+                            ApiRoutes.RESPONSES);
         }
         ModelFailover<TrainableModel> model = loader.failover(each -> each.predictor(quantization.apply(saved)));
         float[] parameters = saved.parameters().toArray();
@@ -195,6 +250,7 @@ public record ServedModels(
                 .filter(encoder -> saved.preprocessing().containsKey(ModelHub.TOKENIZER))
                 .map(encoder -> new LocalEmbeddingModel(
                         encoders.map(Optional::orElseThrow), saved.preprocessing(), model, true, texts));
-        return new ServedModel(name, Optional.empty(), embeddings, Optional.of(predictions));
+        var served = new ServedModel(name, Optional.empty(), embeddings, Optional.of(predictions));
+        return embeddings.isEmpty() ? served : withVectors(served, describe(quantization.apply(saved)));
     }
 }

@@ -1,5 +1,8 @@
 package computer.autonet.service.serve;
 
+import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.market.MarketModel;
+import java.util.function.Function;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.dataset.EncoderInputs;
@@ -66,19 +69,86 @@ final class ServedTextHead implements AutoCloseable {
         return schema.target() instanceof ExampleSchema.Regression;
     }
 
-    /** Answers a request to {@code /v1/rerank}. */
-    void rerank(String name, RequestFields fields, ApiResponder responder) {
-        RerankRequest request = RerankRequest.parse(fields);
-        List<InputTokenizer.Tokenized> pairs = request.documents().stream()
-                .map(document -> tokenize(Optional.of(request.query()), document, "documents"))
-                .toList();
-        for (int i = 0; i < pairs.size(); i++) {
-            if (pairs.get(i).cut() && !accepted.truncate()) {
-                throw ServedTexts.tooLong(
-                        "documents", "with the query, the document at index " + i, limits().maxLength());
+    /**
+     * The cuts that a request asks for.
+     *
+     * @param document Cohere's limit for the tokens of each document
+     * @param pair vLLM's limit for a document with the query; -1 for the model's
+     */
+    record Cuts(Optional<Integer> document, Optional<Integer> pair) {
+        static final Cuts NONE = new Cuts(Optional.empty(), Optional.empty());
+        static final String PAIR = "truncate_prompt_tokens";
+
+        static Cuts read(RequestFields fields) {
+            var cuts = new Cuts(
+                    fields.integer("max_tokens_per_doc", 1, Integer.MAX_VALUE),
+                    fields.integer(PAIR, -1, Integer.MAX_VALUE));
+            if (cuts.pair.equals(Optional.of(0))) {
+                throw ApiError.invalid(PAIR, "a number of tokens, or -1 for the model's limit");
+            }
+            return cuts;
+        }
+    }
+
+    /** Each document with the query. One that the model would cut is refused, unless the request or the server allows that. */
+    List<InputTokenizer.Tokenized> pairs(RerankRequest request, Cuts cuts) {
+        int most = limits().maxLength();
+        boolean mayCut = accepted.truncate() || cuts.pair.filter(limit -> limit <= most).isPresent();
+        List<InputTokenizer.Tokenized> pairs = new ArrayList<>();
+        for (String whole : request.documents()) {
+            String document = cuts.document.map(count -> start(whole, count)).orElse(whole);
+            InputTokenizer.Tokenized pair =
+                    within(request.query(), document, cuts.pair.filter(limit -> limit > 0).orElse(most));
+            if (pair.cut() && !mayCut) {
+                throw ServedTexts.tooLong("documents", "with the query, the document at index " + pairs.size(), most);
+            }
+            pairs.add(pair);
+        }
+        return pairs;
+    }
+
+    /** Shortens the document until the pair has at most {@code limit} tokens. */
+    private InputTokenizer.Tokenized within(String query, String document, int limit) {
+        Function<String, InputTokenizer.Tokenized> read = text -> tokenize(Optional.of(query), text, "documents");
+        InputTokenizer.Tokenized pair = read.apply(document);
+        if (pair.input().ids().length <= limit) {
+            return pair;
+        }
+        // A text that is cut within a word can have more tokens than were kept.
+        for (int room = limit - read.apply("").input().ids().length; room > 0; room--) {
+            pair = read.apply(start(document, room));
+            if (pair.input().ids().length <= limit) {
+                return pair;
             }
         }
+        throw ApiError.invalid(Cuts.PAIR, "large enough for the query and a token of each document");
+    }
+
+    private String start(String text, int tokens) {
+        synchronized (tokenizer) {
+            return tokenizer.start(text, tokens);
+        }
+    }
+
+    /** Answers a batch job's pieces of token ids. */
+    MarketModel rows() {
+        return LoadedFunction.answering(
+                row -> TokenRows.input(row, limits()),
+                (inputs, beforeBatch) -> model.predict(inputs, beforeBatch).stream()
+                        .map(output -> Optional.of(output).filter(PieceRows::isFinite).map(PieceRows::ofFloats))
+                        .toList());
+    }
+
+    /** Answers a request to {@code /v1/rerank}, or with {@code cohere} to {@code /v2/rerank}, whose answer has an id. */
+    void rerank(String name, RequestFields fields, boolean cohere, ApiResponder responder) {
+        Cuts cuts = Cuts.read(fields);
+        fields.ignore("priority");
+        RerankRequest request = RerankRequest.parse(fields);
+        List<InputTokenizer.Tokenized> pairs = pairs(request, cuts);
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("model", name);
+        if (cohere) {
+            body.put("id", responder.newId("rerank-"));
+        }
         request.answer(
                 body,
                 predict(pairs, responder::requireConnected).stream()
