@@ -1,11 +1,9 @@
 package computer.autonet.cli.serve;
 
-import java.util.function.Function;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.service.serve.ApiAccess;
 import computer.autonet.service.serve.ModelServer;
 import computer.autonet.service.serve.RequestQueue;
-import computer.autonet.service.serve.ServedModel;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GivenFlags;
@@ -14,10 +12,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -75,7 +72,10 @@ final class ListenOptions {
         requireRange("--queue", queue, 1, 1_000);
         Optional<String> key = key();
         return ModelServer.start(
-                address(key.isPresent()), () -> content.apply(key), new ApiAccess(key), new RequestQueue(running, queue));
+                address(key.isPresent()),
+                () -> content.apply(key),
+                new ApiAccess(key),
+                new RequestQueue(running, queue));
     }
 
     static void requireRange(String flag, int value, int min, int max) {

@@ -1,11 +1,5 @@
 package computer.autonet.cli.serve;
 
-import computer.autonet.service.stored.StoreSettings;
-import computer.autonet.service.stored.ServerBatches;
-import computer.autonet.service.stored.LocalBatchEngine;
-import computer.autonet.service.stored.BuyingBatchEngine;
-import computer.autonet.service.stored.BatchEngine;
-import java.util.Optional;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.cli.device.EngineOption;
 import computer.autonet.ml.inference.ModelLoader;
@@ -18,6 +12,11 @@ import computer.autonet.service.serve.ModelServer;
 import computer.autonet.service.serve.ServedModel;
 import computer.autonet.service.serve.ServedModels;
 import computer.autonet.service.serve.ServedTexts;
+import computer.autonet.service.stored.BatchEngine;
+import computer.autonet.service.stored.BuyingBatchEngine;
+import computer.autonet.service.stored.LocalBatchEngine;
+import computer.autonet.service.stored.ServerBatches;
+import computer.autonet.service.stored.StoreSettings;
 import computer.autonet.support.Cores;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.GatewayOptions;
@@ -31,6 +30,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -180,8 +180,8 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
         }
         var known = new ModelAliases(named().stream().map(this::nameOf).toList(), aliases);
         try {
-            ModelServer server =
-                    listen.start(key -> content(known, key), compute.choice().engine().usesDevice());
+            ModelServer server = listen.start(
+                    key -> content(known, key), compute.choice().engine().usesDevice());
             server.afterClose(market::close);
             return server;
         } catch (RuntimeException e) {
@@ -208,9 +208,12 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
     private List<String> identity(Optional<String> key) {
         Stream<String> sorted = named().stream()
                 .map(source -> nameOf(source) + "="
-                        + (PathNames.isFolder(source) ? Path.of(source).toAbsolutePath().normalize() : source))
+                        + (PathNames.isFolder(source)
+                                ? Path.of(source).toAbsolutePath().normalize()
+                                : source))
                 .sorted();
-        return Stream.concat(Stream.of(key.orElse(""), market.buys() ? "bought" : "local", quantization.toString()), sorted)
+        return Stream.concat(
+                        Stream.of(key.orElse(""), market.buys() ? "bought" : "local", quantization.toString()), sorted)
                 .toList();
     }
 

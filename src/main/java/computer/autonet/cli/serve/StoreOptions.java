@@ -1,17 +1,18 @@
 package computer.autonet.cli.serve;
 
-import picocli.CommandLine.Option;
 import computer.autonet.service.stored.StoreSettings;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
 /** The flags for the files and batches of {@code serve}. */
 final class StoreOptions {
     @Option(
             names = "--store",
             paramLabel = "FOLDER",
-            description = "Where to keep files and batches. Default: in your cache folder, for these models and this API key.")
+            description =
+                    "Where to keep files and batches. Default: in your cache folder, for these models and this API key.")
     @Nullable
     Path folder;
 

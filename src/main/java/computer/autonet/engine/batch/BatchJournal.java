@@ -371,10 +371,19 @@ public final class BatchJournal implements AutoCloseable {
         long count = covered.size() > 0 && covered.first().from() == 0
                 ? covered.first().to()
                 : 0;
+        return results(count);
+    }
+
+    /** The results of the first rows. One without a result is {@link JobSupervisor#unanswered}. */
+    public Iterator<RowResult> results(long count) {
+        RowRanges covered = covered();
         Iterator<Bought> pieces = kept().stream()
                 .sorted(Comparator.comparingLong(piece -> piece.sent.rows.from()))
                 .iterator();
         return new ChunkIterator<>(new RowRange(0, count), rest -> {
+            if (covered.overlapping(rest.first(1)).isEmpty()) {
+                return List.of(JobSupervisor.unanswered());
+            }
             Optional<CodedException> error = invalid(rest.from());
             if (error.isPresent()) {
                 return List.of(new RowResult(Bytes.EMPTY, error));

@@ -1,6 +1,5 @@
 package computer.autonet.engine.batch;
 
-import java.util.Collections;
 import computer.autonet.base.CodedException;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.Pieces;
@@ -8,6 +7,7 @@ import computer.autonet.support.Interruptibly;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;

@@ -1,6 +1,5 @@
 package computer.autonet.service.batch;
 
-import computer.autonet.engine.batch.JobSupervisor;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.market.MarketClient;
@@ -8,6 +7,7 @@ import computer.autonet.engine.batch.AnswerCache;
 import computer.autonet.engine.batch.BatchJournal;
 import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.engine.batch.JobProofs;
+import computer.autonet.engine.batch.JobSupervisor;
 import computer.autonet.engine.batch.JournalPlan;
 import computer.autonet.engine.batch.RowFailedException;
 import computer.autonet.engine.batch.RowIdentity;
@@ -81,7 +81,8 @@ final class BatchJob implements AutoCloseable {
             }
         } while (plan().isTainted());
         BatchJournal journal = folder.journal();
-        return plan().results(supervisor.wantsStop() ? journal.results(plan().wanted().count()) : journal.results());
+        return plan().results(
+                        supervisor.wantsStop() ? journal.results(plan().wanted().count()) : journal.results());
     }
 
     /** After {@link #run}. It lists more requests for JSON. */

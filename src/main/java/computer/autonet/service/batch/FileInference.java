@@ -1,11 +1,10 @@
 package computer.autonet.service.batch;
 
-import computer.autonet.port.market.MarketModel;
-import computer.autonet.engine.batch.JobSupervisor;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.CodedException;
 import computer.autonet.engine.batch.AnswerCache;
 import computer.autonet.engine.batch.AnswerFolder;
+import computer.autonet.engine.batch.JobSupervisor;
 import computer.autonet.engine.batch.LocalPieces;
 import computer.autonet.engine.batch.PieceFormat;
 import computer.autonet.engine.batch.RowFailedException;
@@ -16,6 +15,7 @@ import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.prediction.DetailRequest;
 import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.service.predict.PredictionOutput;

@@ -1,6 +1,5 @@
 package computer.autonet.service.batch;
 
-import java.util.function.IntConsumer;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.engine.batch.BatchRow;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /** Reads a job's input and writes its result with the job's own code, from answers that are known. It needs no weights. */

@@ -1,6 +1,5 @@
 package computer.autonet.service.batch;
 
-import computer.autonet.engine.batch.JobSupervisor;
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Freshness;
@@ -12,6 +11,7 @@ import computer.autonet.engine.batch.AnswerFolder;
 import computer.autonet.engine.batch.AnswerKeeper;
 import computer.autonet.engine.batch.BatchJournal;
 import computer.autonet.engine.batch.BatchPolicy;
+import computer.autonet.engine.batch.JobSupervisor;
 import computer.autonet.engine.batch.LocalPieces;
 import computer.autonet.engine.batch.PatientMarket;
 import computer.autonet.engine.batch.PieceBuyer;
@@ -83,7 +83,8 @@ final class TabPurchase {
     void buy(RowPlan plan, AnswerCache cache) {
         RowSpool rows = plan.wanted();
         // A stopped job locks money only to collect and check what an earlier run has ordered.
-        boolean canCollect = journal.hasPurchases() && order.budget().filter(Amount::isZero).isEmpty();
+        boolean canCollect =
+                journal.hasPurchases() && order.budget().filter(Amount::isZero).isEmpty();
         if (rows.count() == 0 || (supervisor.wantsStop() && !canCollect)) {
             if (mayHaveTab()) {
                 BuyerTabs tabs = tabs(market.orElseThrow());
@@ -163,7 +164,8 @@ final class TabPurchase {
                 price -> {
                     order = order.withBudget(BuyerTabs.budget(order).minus(price));
                     commit(committed.plus(price));
-                }, progress);
+                },
+                progress);
     }
 
     private void announce(RowSpool rows, BuyerTabs tabs, AnswerCache cache) {

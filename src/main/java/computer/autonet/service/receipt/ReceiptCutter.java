@@ -1,7 +1,5 @@
 package computer.autonet.service.receipt;
 
-import java.util.function.Consumer;
-import java.util.Optional;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.engine.batch.PieceProof;
 import computer.autonet.ml.inference.EmbeddingDefaults;
@@ -21,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Makes the receipt for one input of a bought file (RECEIPT-01). It has nothing of any other input. */
 public final class ReceiptCutter {

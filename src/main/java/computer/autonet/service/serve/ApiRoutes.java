@@ -1,6 +1,5 @@
 package computer.autonet.service.serve;
 
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +8,7 @@ import computer.autonet.port.file.FileFormat;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +40,8 @@ final class ApiRoutes {
     private static final String HEALTH = "/health";
     private static final String COHERE_RERANK = "/v2/rerank";
     private static final String RECEIPTS = "/v1/receipts/";
-    private static final List<String> POST_PATHS = List.of(CHAT, COMPLETIONS, RESPONSES, EMBEDDINGS, RERANK, COHERE_RERANK, PREDICT);
+    private static final List<String> POST_PATHS =
+            List.of(CHAT, COMPLETIONS, RESPONSES, EMBEDDINGS, RERANK, COHERE_RERANK, PREDICT);
     private static final Pattern FILE_TYPE =
             Pattern.compile("image/.*|text/(csv|tab-separated-values)|application/(x-ndjson|jsonl)");
     private static final Duration BODY_TIMEOUT = Duration.ofMinutes(1);

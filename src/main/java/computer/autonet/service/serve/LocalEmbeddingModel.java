@@ -1,16 +1,16 @@
 package computer.autonet.service.serve;
 
-import java.util.stream.IntStream;
-import java.util.Optional;
-import computer.autonet.port.market.PieceRows;
-import computer.autonet.port.market.Pieces;
-import computer.autonet.port.market.MarketModel;
 import computer.autonet.ml.data.text.SentenceTokenizer;
 import computer.autonet.ml.inference.EmbeddingDefaults;
 import computer.autonet.ml.inference.ModelFailover;
 import computer.autonet.ml.model.bert.SentenceEncoder;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.market.Pieces;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Embeds texts in this process. */
 final class LocalEmbeddingModel implements EmbeddingModel {

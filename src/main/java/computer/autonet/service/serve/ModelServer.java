@@ -106,11 +106,7 @@ public final class ModelServer implements AutoCloseable {
     }
 
     private ModelServer(
-            ActorSystem system,
-            InetSocketAddress requested,
-            Content content,
-            ApiAccess access,
-            RequestQueue queue) {
+            ActorSystem system, InetSocketAddress requested, Content content, ApiAccess access, RequestQueue queue) {
         this.system = system;
         this.content = content;
         this.queue = queue;

@@ -1,10 +1,10 @@
 package computer.autonet.service.serve;
 
-import computer.autonet.port.language.GenerationSettings;
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.port.language.GenerationSettings;
 import java.util.HashMap;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -83,7 +83,9 @@ public record ServedModel(
 
     /** The endpoints that take batches. */
     public List<String> batchEndpoints() {
-        return endpoints().stream().filter(path -> !path.equals(ApiRoutes.PREDICT)).toList();
+        return endpoints().stream()
+                .filter(path -> !path.equals(ApiRoutes.PREDICT))
+                .toList();
     }
 
     /** What a batch line gets for the settings that it omits. Empty unless the model generates. */

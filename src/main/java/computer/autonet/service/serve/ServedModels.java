@@ -1,19 +1,13 @@
 package computer.autonet.service.serve;
 
-import computer.autonet.support.Interruptibly;
-import computer.autonet.ml.inference.BaseFunctions;
-import computer.autonet.ml.inference.MarketGenerator;
-import computer.autonet.port.language.TextGenerator;
-import computer.autonet.port.market.LocalFunction;
-import computer.autonet.port.market.MarketFunction;
-import computer.autonet.port.market.MarketModel;
-import java.util.function.Supplier;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.hub.PretrainedModel;
+import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.EmbeddingDefaults;
 import computer.autonet.ml.inference.EmbeddingNotes;
 import computer.autonet.ml.inference.EncoderUse;
+import computer.autonet.ml.inference.MarketGenerator;
 import computer.autonet.ml.inference.ModelFailover;
 import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.inference.PretrainedHeads;
@@ -24,6 +18,10 @@ import computer.autonet.ml.model.bert.TextHeadModel;
 import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.ml.training.EngineChoice;
+import computer.autonet.port.language.TextGenerator;
+import computer.autonet.port.market.LocalFunction;
+import computer.autonet.port.market.MarketFunction;
+import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
@@ -35,12 +33,14 @@ import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingColumns;
 import computer.autonet.service.predict.Predictor;
 import computer.autonet.service.predict.RemoteModel;
+import computer.autonet.support.Interruptibly;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Finds the models that a server runs in this process, and gives each its endpoints. One that cannot have the quantization is refused. */
 public record ServedModels(
@@ -154,7 +154,8 @@ public record ServedModels(
     }
 
     private static Supplier<LoadedFunction.Description> describe(SavedModel saved) {
-        var description = new LoadedFunction.Description(saved.manifest(), saved.id().hash(), saved.preprocessing());
+        var description =
+                new LoadedFunction.Description(saved.manifest(), saved.id().hash(), saved.preprocessing());
         return () -> description;
     }
 

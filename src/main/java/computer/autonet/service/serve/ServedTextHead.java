@@ -1,8 +1,5 @@
 package computer.autonet.service.serve;
 
-import computer.autonet.port.market.PieceRows;
-import computer.autonet.port.market.MarketModel;
-import java.util.function.Function;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.dataset.EncoderInputs;
@@ -10,6 +7,8 @@ import computer.autonet.ml.data.dataset.TextInputs;
 import computer.autonet.ml.data.text.InputTokenizer;
 import computer.autonet.ml.inference.PretrainedHeads;
 import computer.autonet.ml.model.NeuralNetwork;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.TokenRows;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.InputBatch;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -93,12 +93,15 @@ final class ServedTextHead implements AutoCloseable {
     /** Each document with the query. One that the model would cut is refused, unless the request or the server allows that. */
     List<InputTokenizer.Tokenized> pairs(RerankRequest request, Cuts cuts) {
         int most = limits().maxLength();
-        boolean mayCut = accepted.truncate() || cuts.pair.filter(limit -> limit <= most).isPresent();
+        boolean mayCut =
+                accepted.truncate() || cuts.pair.filter(limit -> limit <= most).isPresent();
         List<InputTokenizer.Tokenized> pairs = new ArrayList<>();
         for (String whole : request.documents()) {
             String document = cuts.document.map(count -> start(whole, count)).orElse(whole);
-            InputTokenizer.Tokenized pair =
-                    within(request.query(), document, cuts.pair.filter(limit -> limit > 0).orElse(most));
+            InputTokenizer.Tokenized pair = within(
+                    request.query(),
+                    document,
+                    cuts.pair.filter(limit -> limit > 0).orElse(most));
             if (pair.cut() && !mayCut) {
                 throw ServedTexts.tooLong("documents", "with the query, the document at index " + pairs.size(), most);
             }
@@ -126,7 +129,10 @@ final class ServedTextHead implements AutoCloseable {
 
     private String start(String text, int tokens) {
         synchronized (tokenizer) {
-            return tokenizer.start(text, tokens);
+            List<InputTokenizer.Word> words = tokenizer.words(text).words();
+            return words.size() <= tokens
+                    ? text
+                    : text.substring(0, words.get(tokens - 1).end());
         }
     }
 
@@ -135,7 +141,8 @@ final class ServedTextHead implements AutoCloseable {
         return LoadedFunction.answering(
                 row -> TokenRows.input(row, limits()),
                 (inputs, beforeBatch) -> model.predict(inputs, beforeBatch).stream()
-                        .map(output -> Optional.of(output).filter(PieceRows::isFinite).map(PieceRows::ofFloats))
+                        .map(output ->
+                                Optional.of(output).filter(PieceRows::isFinite).map(PieceRows::ofFloats))
                         .toList());
     }
 

@@ -1,7 +1,6 @@
 package computer.autonet.service.stored;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.CodedException;
 import computer.autonet.base.Hash;
@@ -75,7 +74,7 @@ final class BatchInput {
         this.room = room;
     }
 
-    Checked copy(Path upload, WorkFolder work) throws IOException {
+    Checked copy(Path upload, BatchFolder work) throws IOException {
         try (Writer accepted = Files.newBufferedWriter(work.input());
                 Writer errors = Files.newBufferedWriter(work.refused())) {
             TextLines.forEach(
@@ -119,7 +118,11 @@ final class BatchInput {
                 "invalid_json_line",
                 null,
                 "the line is not one JSON object with unique keys; write each request on one line");
-        require(line.path("custom_id").isTextual(), "missing_required_parameter", "custom_id", "give custom_id as a string");
+        require(
+                line.path("custom_id").isTextual(),
+                "missing_required_parameter",
+                "custom_id",
+                "give custom_id as a string");
         Long earlier = ids.putIfAbsent(Hash.digest(line.get("custom_id").asText()), number);
         require(
                 earlier == null,
@@ -144,7 +147,8 @@ final class BatchInput {
     private void requireModel(JsonNode body) {
         ServedModel named;
         try {
-            named = ServedModel.find(models, Optional.ofNullable(body.path("model").asText(null)));
+            named = ServedModel.find(
+                    models, Optional.ofNullable(body.path("model").asText(null)));
         } catch (ApiError e) {
             throw new Refusal(false, e.code(), "body.model", String.valueOf(e.getMessage()));
         }
@@ -176,7 +180,8 @@ final class BatchInput {
             throw tooMuch(MAX_ROWS + " choices, texts or documents");
         }
         if (repeatedChars > ServerStore.MAX_FILE_BYTES) {
-            throw tooMuch((ServerStore.MAX_FILE_BYTES >> 20) + " MiB, unpacked and with each line once for each choice");
+            throw tooMuch(
+                    (ServerStore.MAX_FILE_BYTES >> 20) + " MiB, unpacked and with each line once for each choice");
         }
     }
 
@@ -211,7 +216,10 @@ final class BatchInput {
         } catch (ApiError e) {
             return Optional.of(e);
         } catch (CodedException e) {
-            return Optional.of(e.getCause() instanceof ApiError cause ? cause : ApiError.bought(e.code(), e.problem(), e.remedy()));
+            return Optional.of(
+                    e.getCause() instanceof ApiError cause
+                            ? cause
+                            : ApiError.bought(e.code(), e.problem(), e.remedy()));
         }
     }
 

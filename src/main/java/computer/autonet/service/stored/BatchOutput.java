@@ -3,7 +3,6 @@ package computer.autonet.service.stored;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.engine.batch.JobSupervisor;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.inference.MarketJson;
@@ -33,7 +32,7 @@ final class BatchOutput {
 
     private final ServerStore store;
     private final StoredBatch batch;
-    private final WorkFolder work;
+    private final BatchFolder work;
     private long completed;
     private long inputTokens;
     private long outputTokens;
@@ -42,11 +41,13 @@ final class BatchOutput {
     BatchOutput(ServerStore store, StoredBatch batch) {
         this.store = store;
         this.batch = batch;
-        work = new WorkFolder(store.path(batch.id()));
+        work = new BatchFolder(store.path(batch.id()));
     }
 
     private static ObjectNode line(StoredBatch batch, long number, JsonNode customId) {
-        return MarketJson.object().put("id", LINE_ID + batch.key() + "_" + number).set("custom_id", customId);
+        return MarketJson.object()
+                .put("id", LINE_ID + batch.key() + "_" + number)
+                .set("custom_id", customId);
     }
 
     static ObjectNode errorLine(StoredBatch batch, long number, JsonNode customId, ApiError error) {
@@ -68,7 +69,8 @@ final class BatchOutput {
                 ReceiptCutter.cutAll(work.result(), work.input(), receipt -> {
                     ObjectNode line = add(lines.next(), answers, errors);
                     receipt.filter(any -> line.hasNonNull("response"))
-                            .ifPresent(found -> write(receipts, line.retain("id", "custom_id").set("receipt", found.toJson())));
+                            .ifPresent(found -> write(
+                                    receipts, line.retain("id", "custom_id").set("receipt", found.toJson())));
                 });
             }
             lines.forEachRemaining(text -> add(text, answers, errors));
@@ -118,8 +120,10 @@ final class BatchOutput {
         }
         Stream.of("created", "created_at").filter(body::has).forEach(time -> body.put(time, batch.changedAt()));
         JsonNode usage = body.path("usage");
-        inputTokens += usage.path("prompt_tokens").asLong() + usage.path("input_tokens").asLong();
-        outputTokens += usage.path("completion_tokens").asLong() + usage.path("output_tokens").asLong();
+        inputTokens += usage.path("prompt_tokens").asLong()
+                + usage.path("input_tokens").asLong();
+        outputTokens += usage.path("completion_tokens").asLong()
+                + usage.path("output_tokens").asLong();
         completed++;
         write(answers, given);
         return given;

@@ -1,6 +1,5 @@
 package computer.autonet.service.stored;
 
-import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.client.RefusedException;
@@ -68,15 +67,19 @@ record BatchSteps(ServerStore store, List<ServedModel> models, BatchEngine engin
             abandon(batch.id(), List.of());
             return;
         }
-        var work = new WorkFolder(store.path(batch.id()));
+        var work = new BatchFolder(store.path(batch.id()));
         Folders.createPrivate(work.path());
         try (ServerStore.Claim claim = store.claim()) {
-            BatchInput.Checked input = new BatchInput(batch, models, bytes -> claim.growTo(bytes - batch.work().reserved()))
+            BatchInput.Checked input = new BatchInput(
+                            batch,
+                            models,
+                            bytes -> claim.growTo(bytes - batch.work().reserved()))
                     .copy(store.path(batch.order().inputFile()), work);
             Cancellation.check();
             if (input.flaws().isEmpty()) {
                 var counts = new StoredBatch.Counts(input.requests(), 0, input.refused(), 0, 0);
-                store.update(batch.id(), current -> current.validated(input.model(), counts, input.bytes(), store.now()));
+                store.update(
+                        batch.id(), current -> current.validated(input.model(), counts, input.bytes(), store.now()));
             } else {
                 abandon(batch.id(), input.flaws());
             }
@@ -84,7 +87,7 @@ record BatchSteps(ServerStore store, List<ServedModel> models, BatchEngine engin
     }
 
     private void compute(StoredBatch batch) throws IOException {
-        var work = new WorkFolder(store.path(batch.id()));
+        var work = new BatchFolder(store.path(batch.id()));
         if (Files.size(work.input()) == 0) {
             Files.write(work.result(), new byte[0]);
             written(batch, work, Optional.empty());
@@ -99,7 +102,8 @@ record BatchSteps(ServerStore store, List<ServedModel> models, BatchEngine engin
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(
                         "NO_PROVIDER",
-                        "this server does not " + (batch.order().bought() ? "buy " : "run ") + batch.work().model(),
+                        "this server does not " + (batch.order().bought() ? "buy " : "run ")
+                                + batch.work().model(),
                         "start it as when the batch was created"));
         // A rerun has to ask for the same rows, so the seeds follow from the id.
         long seed = ByteBuffer.wrap(Hash.digest(batch.id()).toArray()).getInt();
@@ -129,7 +133,7 @@ record BatchSteps(ServerStore store, List<ServedModel> models, BatchEngine engin
                 cost -> written(batch, work, cost)));
     }
 
-    private void written(StoredBatch batch, WorkFolder work, Optional<Amount> cost) {
+    private void written(StoredBatch batch, BatchFolder work, Optional<Amount> cost) {
         try {
             for (Path file : List.of(work.result(), FileReceipts.beside(work.result()), work.path())) {
                 if (Files.exists(file)) {
@@ -141,7 +145,9 @@ record BatchSteps(ServerStore store, List<ServedModel> models, BatchEngine engin
         }
         Map<StoredBatch.Output, String> outputs = new EnumMap<>(StoredBatch.Output.class);
         Stream.of(StoredBatch.Output.values()).forEach(output -> outputs.put(output, store.newFileId()));
-        store.update(batch.id(), current -> current.written(outputs, cost.map(Amount::toString).orElse(""), store.now()));
+        store.update(
+                batch.id(),
+                current -> current.written(outputs, cost.map(Amount::toString).orElse(""), store.now()));
     }
 
     private final class Progress implements JobSupervisor {

@@ -5,7 +5,6 @@ import computer.autonet.client.RefusedException;
 import computer.autonet.engine.batch.JobSupervisor;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.protocol.process.Code;
-import computer.autonet.protocol.program.Run;
 import computer.autonet.service.batch.BatchOrder;
 import computer.autonet.service.batch.BatchPurchase;
 import computer.autonet.service.batch.CacheSettings;

@@ -9,12 +9,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.Multipart;
@@ -43,7 +43,7 @@ final class FileUpload {
     private final String id;
     private final Map<String, String> fields = new ConcurrentHashMap<>();
     private final AtomicLong received = new AtomicLong();
-    private final AtomicReference<Optional<ApiError>> refusal = new AtomicReference<>(Optional.empty());
+    private final CompletableFuture<ApiError> refusal = new CompletableFuture<>();
 
     FileUpload(ServerStore store, Materializer materializer) {
         this.store = store;
@@ -55,7 +55,8 @@ final class FileUpload {
     /** Throws what the headers already show, before the body is read. {@code disk} runs blocking work. */
     CompletionStage<StoredFile> receive(HttpRequest request, Executor disk) {
         var type = request.entity().getContentType();
-        if (!type.mediaType().mainType().equals("multipart") || !type.mediaType().subType().equals("form-data")) {
+        if (!type.mediaType().mainType().equals("multipart")
+                || !type.mediaType().subType().equals("form-data")) {
             throw malformed();
         }
         store.requireRoomForUpload();
@@ -82,7 +83,7 @@ final class FileUpload {
             claim.growTo(bytes);
         } catch (ApiError e) {
             // The parser of the parts wraps or replaces it.
-            refusal.set(Optional.of(e));
+            refusal.complete(e);
             throw e;
         }
     }
@@ -91,7 +92,10 @@ final class FileUpload {
         String name = part.getName();
         if (!name.equals(FILE) && !FIELDS.contains(name)) {
             throw new ApiError(
-                    400, "unsupported_parameter", null, "the field " + ApiError.quote(name) + " is not supported; leave it out");
+                    400,
+                    "unsupported_parameter",
+                    null,
+                    "the field " + ApiError.quote(name) + " is not supported; leave it out");
         }
         if (fields.putIfAbsent(name, part.getFilename().orElse("upload.jsonl")) != null) {
             throw ApiError.invalid(name, "given once");
@@ -110,7 +114,7 @@ final class FileUpload {
         try (claim) {
             try {
                 failure.ifPresent(cause -> {
-                    throw refusal.get().orElseGet(() -> explain(cause));
+                    throw refusal.isDone() ? refusal.join() : explain(cause);
                 });
                 StoredFile file = save();
                 kept = true;
@@ -146,14 +150,20 @@ final class FileUpload {
                 id,
                 name,
                 StoredFile.INPUT,
-                lifetime(EXPIRY, Optional.ofNullable(fields.get(FIELDS.get(1))), Optional.ofNullable(fields.get(FIELDS.get(2)))));
+                lifetime(
+                        EXPIRY,
+                        Optional.ofNullable(fields.get(FIELDS.get(1))),
+                        Optional.ofNullable(fields.get(FIELDS.get(2)))));
     }
 
     /** Reads OpenAI's expiration policy, as seconds. */
     static long lifetime(String parameter, Optional<String> anchor, Optional<String> seconds) {
         long longest = ServerStore.RETENTION.toSeconds();
-        long given = seconds.map(text -> text.matches("\\d{1,9}") ? Long.parseLong(text) : 0).orElse(longest);
-        if (!anchor.orElse("created_at").equals("created_at") || given < Duration.ofHours(1).toSeconds() || given > longest) {
+        long given = seconds.map(text -> text.matches("\\d{1,9}") ? Long.parseLong(text) : 0)
+                .orElse(longest);
+        if (!anchor.orElse("created_at").equals("created_at")
+                || given < Duration.ofHours(1).toSeconds()
+                || given > longest) {
             throw ApiError.invalid(parameter, "the anchor created_at, with 3600 to " + longest + " seconds");
         }
         return given;

@@ -1,17 +1,15 @@
 package computer.autonet.service.stored;
 
-import java.util.concurrent.CancellationException;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Tables;
-import computer.autonet.ml.device.Output;
 import computer.autonet.port.market.MarketModel;
-import computer.autonet.protocol.program.Run;
 import computer.autonet.service.batch.CacheSettings;
 import computer.autonet.service.batch.FileInference;
 import computer.autonet.service.batch.JobModel;
 import computer.autonet.service.serve.LoadedFunction;
 import computer.autonet.service.serve.ServedModel;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 
@@ -46,7 +44,10 @@ public final class LocalBatchEngine implements BatchEngine {
         var borrowed = new Borrowed(function.rows());
         try {
             new FileInference(model, run.request(), run.progress(), run.supervisor())
-                    .runOn(() -> borrowed, function.pieceRows(), CacheSettings.DEFAULTS.in(run.state()).limitedTo(CACHE_GIBIBYTES));
+                    .runOn(
+                            () -> borrowed,
+                            function.pieceRows(),
+                            CacheSettings.DEFAULTS.in(run.state()).limitedTo(CACHE_GIBIBYTES));
         } finally {
             borrowed.close();
         }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.inference.MarketJson;
-import computer.autonet.ml.language.BatchRunner;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.service.serve.ApiError;
 import computer.autonet.service.serve.RequestFields;
@@ -53,7 +52,7 @@ public final class ServerBatches implements StoredRoutes {
     private static final int MAX_BODY_BYTES = 64 << 10;
     private static final Duration BODY_TIMEOUT = Duration.ofMinutes(1);
 
-    private record Opened(ServerStore store, BatchRunner runner) {}
+    private record Opened(ServerStore store, BatchQueue runner) {}
 
     private interface Handler {
         HttpResponse answer(Opened opened, byte[] body) throws IOException;
@@ -63,7 +62,8 @@ public final class ServerBatches implements StoredRoutes {
     private final List<ServedModel> models;
     private final BatchEngine engine;
     private final Consumer<String> log;
-    private final ExecutorService disk = Executors.newFixedThreadPool(DISK_THREADS, DaemonThreads.named("autonet-store"));
+    private final ExecutorService disk =
+            Executors.newFixedThreadPool(DISK_THREADS, DaemonThreads.named("autonet-store"));
     private @Nullable Opened opened;
 
     private ServerBatches(StoreSettings settings, List<ServedModel> models, BatchEngine engine, Consumer<String> log) {
@@ -94,7 +94,8 @@ public final class ServerBatches implements StoredRoutes {
     }
 
     private static void deleteExpiredStores(StoreSettings settings) {
-        try (DirectoryStream<Path> stores = Files.newDirectoryStream(settings.folder().resolveSibling(""), "[0-9a-f]".repeat(32))) {
+        try (DirectoryStream<Path> stores =
+                Files.newDirectoryStream(settings.folder().resolveSibling(""), "[0-9a-f]".repeat(32))) {
             for (Path store : stores) {
                 ServerStore.deleteIfExpired(store, settings.clock().getAsLong());
             }
@@ -112,7 +113,7 @@ public final class ServerBatches implements StoredRoutes {
             } catch (IOException e) {
                 throw unusable(IoFailure.reason(e));
             }
-            opened = new Opened(store, new BatchRunner(new BatchSteps(store, models, engine, log)));
+            opened = new Opened(store, new BatchQueue(new BatchSteps(store, models, engine, log)));
             opened.runner.start();
         }
         return opened;
@@ -123,7 +124,8 @@ public final class ServerBatches implements StoredRoutes {
                 409,
                 "store_unavailable",
                 null,
-                "the folder for files and batches cannot be used (" + cause + "); start the server with a --store of its own");
+                "the folder for files and batches cannot be used (" + cause
+                        + "); start the server with a --store of its own");
     }
 
     @Override
@@ -137,17 +139,22 @@ public final class ServerBatches implements StoredRoutes {
         Matcher receipt = RECEIPT.matcher(path);
         Matcher parts = PATH.matcher(path);
         if (receipt.matches() && method.equals("GET")) {
-            return Optional.of(handle(request, materializer, (own, body) -> receipt(own.store, receipt.group(1), receipt.group(2))));
+            return Optional.of(handle(
+                    request, materializer, (own, body) -> receipt(own.store, receipt.group(1), receipt.group(2))));
         }
         if (!parts.matches()) {
             return Optional.empty();
         }
         String id = Objects.requireNonNullElse(parts.group(2), "");
-        String route = method + " " + parts.group(1) + (id.isEmpty() ? "" : "/ID") + Objects.requireNonNullElse(parts.group(3), "");
+        String route = method + " " + parts.group(1) + (id.isEmpty() ? "" : "/ID")
+                + Objects.requireNonNullElse(parts.group(3), "");
         if (route.equals("POST files")) {
-            return Optional.of(new FileUpload(open().store, materializer).receive(request, disk).thenApply(file -> json(file.toJson())));
+            return Optional.of(new FileUpload(open().store, materializer)
+                    .receive(request, disk)
+                    .thenApply(file -> json(file.toJson())));
         }
-        return Optional.of(handle(request, materializer, handler(route, id, request.getUri().query())));
+        return Optional.of(handle(
+                request, materializer, handler(route, id, request.getUri().query())));
     }
 
     private Handler handler(String route, String id, Query query) {
@@ -158,11 +165,15 @@ public final class ServerBatches implements StoredRoutes {
                 (own, body) -> HttpResponse.create()
                         .addHeader(RawHeader.create("X-Content-Type-Options", "nosniff"))
                         .withEntity(HttpEntities.create(
-                                ContentTypes.APPLICATION_OCTET_STREAM, own.store.path(own.store.file(id).id())));
+                                ContentTypes.APPLICATION_OCTET_STREAM,
+                                own.store.path(own.store.file(id).id())));
             case "DELETE files/ID" ->
                 (own, body) -> {
                     own.store.deleteFile(id);
-                    return json(MarketJson.object().put("id", id).put("object", "file").put("deleted", true));
+                    return json(MarketJson.object()
+                            .put("id", id)
+                            .put("object", "file")
+                            .put("deleted", true));
                 };
             case "POST batches" -> (own, body) -> changed(own, own.store.addBatch(order(RequestFields.parse(body))));
             case "GET batches" ->
@@ -175,7 +186,10 @@ public final class ServerBatches implements StoredRoutes {
                 (own, body) -> changed(own, own.store.update(id, batch -> cancel(batch, own.store.now())));
             default ->
                 throw new ApiError(
-                        405, "method_not_allowed", null, "this path does not take this method; see docs/inference/server-batches.md");
+                        405,
+                        "method_not_allowed",
+                        null,
+                        "this path does not take this method; see docs/inference/server-batches.md");
         };
     }
 
@@ -216,7 +230,10 @@ public final class ServerBatches implements StoredRoutes {
         StoredBatch.Status status = batch.status();
         if (status == StoredBatch.Status.FINALIZING || (status.isFinal() && status != StoredBatch.Status.CANCELLED)) {
             throw new ApiError(
-                    409, "batch_not_cancellable", null, "the batch is " + status.label() + " already; nothing is left to cancel");
+                    409,
+                    "batch_not_cancellable",
+                    null,
+                    "the batch is " + status.label() + " already; nothing is left to cancel");
         }
         return batch.moveTo(StoredBatch.Status.CANCELLING, now);
     }
@@ -248,7 +265,9 @@ public final class ServerBatches implements StoredRoutes {
                 fields.required("input_file_id").asText(),
                 fields.optional("metadata").map(ServerBatches::metadata).orElse(Map.of()),
                 FileUpload.lifetime(
-                        expiry, policy.flatMap(given -> given.text("anchor")), policy.map(given -> given.required("seconds").asText())),
+                        expiry,
+                        policy.flatMap(given -> given.text("anchor")),
+                        policy.map(given -> given.required("seconds").asText())),
                 engine.buys());
         fields.refuseUnread();
         return order;
@@ -275,11 +294,16 @@ public final class ServerBatches implements StoredRoutes {
             throw ApiError.invalid("order", "asc or desc");
         }
         int limit = limit(query, ServerStore.MAX_FILES, ServerStore.MAX_FILES);
-        return page(store.files(query.get("after"), order.equals("asc"), query.get("purpose"), limit + 1), StoredFile::toJson, limit);
+        return page(
+                store.files(query.get("after"), order.equals("asc"), query.get("purpose"), limit + 1),
+                StoredFile::toJson,
+                limit);
     }
 
     private static int limit(Query query, int usual, int most) {
-        int limit = query.get("limit").map(text -> text.matches("\\d{1,9}") ? Integer.parseInt(text) : 0).orElse(usual);
+        int limit = query.get("limit")
+                .map(text -> text.matches("\\d{1,9}") ? Integer.parseInt(text) : 0)
+                .orElse(usual);
         if (limit < 1 || limit > most) {
             throw ApiError.invalid("limit", "an integer from 1 to " + most);
         }
@@ -303,7 +327,10 @@ public final class ServerBatches implements StoredRoutes {
                 ? Optional.empty()
                 : BatchOutput.receipt(store.path(store.file(file).id()), key, line);
         return json(receipt.orElseThrow(() -> new ApiError(
-                404, "receipt_not_found", null, "this line has no receipt; only the bought answers of a finished batch have one")));
+                404,
+                "receipt_not_found",
+                null,
+                "this line has no receipt; only the bought answers of a finished batch have one")));
     }
 
     @Override

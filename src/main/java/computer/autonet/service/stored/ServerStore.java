@@ -3,7 +3,6 @@ package computer.autonet.service.stored;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import computer.autonet.port.file.Folders;
 import computer.autonet.port.file.OwnedFile;
-import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.service.serve.ApiError;
 import computer.autonet.support.JsonMappers;
@@ -121,7 +120,8 @@ final class ServerStore implements AutoCloseable {
 
     private void deleteIfUnused(String id) throws IOException {
         boolean awaited = unfinished.values().stream()
-                .anyMatch(batch -> batch.needsInput() && batch.order().inputFile().equals(id));
+                .anyMatch(
+                        batch -> batch.needsInput() && batch.order().inputFile().equals(id));
         if (!files.containsKey(id) && !unfinished.containsKey(id) && !awaited) {
             Folders.delete(path(id));
         }
@@ -181,7 +181,9 @@ final class ServerStore implements AutoCloseable {
     /** @param onDisk {@code kept}, and what is needed only for a while */
     private void requireRoom(long kept, long onDisk) {
         long promised = claimedBytes
-                + unfinished.values().stream().mapToLong(batch -> batch.work().reserved()).sum();
+                + unfinished.values().stream()
+                        .mapToLong(batch -> batch.work().reserved())
+                        .sum();
         if (fileBytes + promised + kept > maxBytes) {
             throw full("this needs " + mebibytes(kept) + ", and the server's store has "
                     + mebibytes(Math.max(0, maxBytes - fileBytes - promised))
@@ -250,17 +252,21 @@ final class ServerStore implements AutoCloseable {
 
     /** A batch that has yet to read the file still can. */
     synchronized void deleteFile(String id) throws IOException {
-        long bytes = Optional.ofNullable(files.get(id)).orElseThrow(() -> missing("file", id)).bytes();
-        Renames.delete(path(id + RECORD));
+        long bytes = Optional.ofNullable(files.get(id))
+                .orElseThrow(() -> missing("file", id))
+                .bytes();
+        Folders.delete(path(id + RECORD));
         files.remove(id);
         fileBytes -= bytes;
         deleteIfUnused(id);
     }
 
     /** Up to {@code limit} files that follow an id. */
-    synchronized List<StoredFile> files(Optional<String> after, boolean oldestFirst, Optional<String> purpose, int limit) {
+    synchronized List<StoredFile> files(
+            Optional<String> after, boolean oldestFirst, Optional<String> purpose, int limit) {
         return following(oldestFirst ? files : files.descendingMap(), after)
-                .filter(file -> now() < file.expiresAt() && purpose.map(file.purpose()::equals).orElse(true))
+                .filter(file -> now() < file.expiresAt()
+                        && purpose.map(file.purpose()::equals).orElse(true))
                 .limit(limit)
                 .toList();
     }
@@ -285,7 +291,10 @@ final class ServerStore implements AutoCloseable {
         }
         requireRoom(input.bytes(), input.bytes());
         if (batches.size() >= MAX_BATCHES) {
-            forget(batches.values().stream().filter(old -> old.status().isFinal()).findFirst().orElseThrow());
+            forget(batches.values().stream()
+                    .filter(old -> old.status().isFinal())
+                    .findFirst()
+                    .orElseThrow());
         }
         var batch = StoredBatch.create(newId(BATCH), order, input.bytes(), now());
         save(batch.id(), batch);
@@ -328,7 +337,7 @@ final class ServerStore implements AutoCloseable {
     }
 
     private void forget(StoredBatch batch) throws IOException {
-        Renames.delete(path(batch.id() + RECORD));
+        Folders.delete(path(batch.id() + RECORD));
         batches.remove(batch.id());
     }
 

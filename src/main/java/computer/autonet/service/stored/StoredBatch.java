@@ -61,7 +61,11 @@ record StoredBatch(String id, Order order, Status status, Map<Status, Long> time
     /** {@code line} is 0 for a fault of the whole batch. */
     record Flaw(String code, String message, @Nullable String param, long line) {
         static Flaw of(ApiError error, long line) {
-            return new Flaw(error.code(), String.valueOf(error.getMessage()), error.parameter().orElse(null), line);
+            return new Flaw(
+                    error.code(),
+                    String.valueOf(error.getMessage()),
+                    error.parameter().orElse(null),
+                    line);
         }
     }
 

@@ -3,7 +3,7 @@ package computer.autonet.service.stored;
 import java.nio.file.Path;
 
 /** The files of an unfinished batch. */
-record WorkFolder(Path path) {
+record BatchFolder(Path path) {
     /** The requests that the job gets. */
     Path input() {
         return path.resolve("input.jsonl");

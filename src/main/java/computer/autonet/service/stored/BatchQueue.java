@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * Works through a store's unfinished batches, the oldest first (FILES-06). One thread computes a batch at a time. Another does the
  * short steps, so that no check and no cancellation waits for a long batch.
  */
-final class BatchRunner {
+final class BatchQueue {
     private static final long IDLE_MILLIS = 1_000;
     private static final long EXPIRY_SECONDS = 60;
     private static final long MAX_DELAY_SECONDS = 60;
@@ -56,7 +56,7 @@ final class BatchRunner {
     private long expiredAt;
     private boolean closed;
 
-    BatchRunner(BatchSteps steps) {
+    BatchQueue(BatchSteps steps) {
         this.steps = steps;
         store = steps.store();
     }
@@ -134,8 +134,9 @@ final class BatchRunner {
         if (now.status().isFinal()) {
             forget(batch.id());
             StoredBatch.Counts counts = now.work().counts();
-            steps.log().accept(now.id() + " " + now.status().label() + ": " + counts.completed() + " of "
-                    + Plural.count(counts.total(), "request") + " answered");
+            steps.log()
+                    .accept(now.id() + " " + now.status().label() + ": " + counts.completed() + " of "
+                            + Plural.count(counts.total(), "request") + " answered");
         }
     }
 
@@ -158,7 +159,9 @@ final class BatchRunner {
             return new Failure(UNREACHABLE, ApiError.bought(UNREACHABLE, "the gateway does not answer", "retry later"));
         }
         ApiError error = ApiError.of(cause);
-        return new Failure(cause instanceof IOException || cause instanceof UncheckedIOException ? NOT_WRITTEN : error.code(), error);
+        return new Failure(
+                cause instanceof IOException || cause instanceof UncheckedIOException ? NOT_WRITTEN : error.code(),
+                error);
     }
 
     /** A batch that cannot go on is first stopped, which keeps its answers. Only if that fails too does it end without them. */
@@ -183,7 +186,10 @@ final class BatchRunner {
 
     /** Returns the number of failed attempts. */
     private synchronized int delay(StoredBatch batch, long now) {
-        int attempts = 1 + Optional.ofNullable(retries.get(batch.id())).map(Retry::attempts).orElse(0);
+        int attempts = 1
+                + Optional.ofNullable(retries.get(batch.id()))
+                        .map(Retry::attempts)
+                        .orElse(0);
         long seconds = Math.min(MAX_DELAY_SECONDS, 1L << Math.min(attempts, Integer.SIZE));
         retries.put(batch.id(), new Retry(attempts, now + seconds, batch.status()));
         return attempts;
