@@ -3,29 +3,38 @@ package computer.autonet.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.api.Autonet;
 import computer.autonet.api.RemoteNetwork;
+import computer.autonet.api.VerifyOptions;
 import computer.autonet.app.demo.LocalMarket;
 import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RemoteGateway;
+import computer.autonet.client.Timer;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.engine.work.Town;
 import computer.autonet.ml.hub.PretrainedDecoder;
 import computer.autonet.ml.model.bert.ByteLevelBert;
+import computer.autonet.ml.model.bert.TinyHeads;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.Pieces;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketTab;
+import computer.autonet.service.proof.RowReceipt;
+import computer.autonet.service.stored.BatchClient;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Subprocess;
+import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -36,7 +45,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -170,5 +181,90 @@ class BuyingServerNetworkTest {
         assertThat(printed.get(0)).contains("Paris", "\"embedding\": [");
         assertThat(printed.get(1)).contains("get_weather", "Paris");
         assertThat(printed.get(2)).contains("{\"name\":", "\"home\":{");
+    }
+
+    @Test
+    @Tag("models")
+    void theClientsOfOpenAiLangChainAndCohereBuyBatchesVectorsAndRankings() throws Exception {
+        Path python = Path.of(System.getProperty("user.home"), ".cache/autonet/openai/bin/python");
+        assumeTrue(Files.exists(python), "left out: run src/test/openai/install");
+        Path chat = TinyLlama.write(home.resolve("chat"));
+        ByteLevelBert.write(home.resolve("bert"), 1);
+        TinyHeads.reranker(home.resolve("ranker"));
+
+        terminal.type("autonet network start");
+        String url = url(terminal.start("autonet serve chat bert ranker --budget 5 --publish-model --port 0"));
+
+        String printed = Subprocess.output(
+                List.of(python.toString(), "src/test/openai/batches.py", url, "key", "chat", "bert", "ranker"));
+        Path receipt = Files.writeString(
+                home.resolve("receipt.json"),
+                RowReceipt.tree(printed.substring(printed.indexOf("{\"text\"")))
+                        .get("receipt")
+                        .toString());
+        VerifyOptions options =
+                VerifyOptions.defaults().recompute(true).base(chat).threads(1);
+        assertThat(Autonet.verify(receipt, options, event -> {}).problem()).isEmpty();
+    }
+
+    @Test
+    @Tag("faults")
+    void files05Files06NoRowOfABatchIsBoughtTwiceAfterAKillAndACancelledOneKeepsWhatWasPaid() throws Exception {
+        LocalModels.tinyEncoder(home.resolve("base"));
+        String owner =
+                " --keystore net/owner.p12 --password-file net/owner.password --as owner --gateway 127.0.0.1:" + port;
+        SigningKey seller = LocalMarket.key("seller");
+        String serve = "autonet serve base --publish-model --budget 1 --port 0 --check 0% --provider "
+                + seller.identity() + owner;
+        terminal.type("autonet network create --out net --nodes a\nautonet node --config net/a.node.conf\n"
+                + "autonet account transfer --new-account --to " + seller.identity() + " 600" + owner);
+        Forked killed = terminal.start(serve);
+        var first = new BatchClient(url(killed), "key");
+        List<Bytes> sold = new CopyOnWriteArrayList<>();
+        var pieces = new Semaphore(1);
+        Pieces.Row zeros = Pieces.Row.of(new PieceRows.Embedding(1, new float[16]).toBytes());
+        MarketModel gated = (request, units, cancelled) -> {
+            pieces.acquireUninterruptibly();
+            sold.addAll(Pieces.rows(request, units));
+            return new MarketModel.Output(Pieces.answer(Collections.nCopies(units, zeros)), units);
+        };
+        Amount price = Amount.parseTokens("0.000005");
+        try (RemoteGateway gateway = RemoteNetwork.at("127.0.0.1:" + port).connect();
+                var models = new PublishedModels((definition, parameters, blobs) -> gated)) {
+            var client = new NetworkClient(gateway);
+            var market = new MarketClient(
+                    client, Town.get(client.processes(MarketRules.KIND)).get(0));
+            var listing = new InferenceProvider.Listing(price, Amount.ofTokens(100), 4, 0);
+            try (var provider = new InferenceProvider(
+                            market, seller, listing, models, Timer.MACHINE.blocking(), line -> {})
+                    .start()) {
+                String id = first.start("/v1/embeddings", 300, i -> "{'input':'good " + i + "'}");
+                first.awaitAnswers(id);
+                Patience.await("an open piece", 60, pieces::hasQueuedThreads);
+                killed.kill();
+                pieces.release(1_000);
+
+                var second = new BatchClient(url(terminal.start(serve)), "key");
+                JsonNode resumed = second.awaitEnd(id);
+                assertThat(BatchClient.summary(resumed)).isEqualTo("completed 300 300 0");
+                assertThat(sold).hasSize(300).doesNotHaveDuplicates();
+                assertThat(Amount.parseTokens(resumed.get("cost").asText())).isEqualTo(price.share(300, 1));
+                assertThat(second.file(resumed, "receipts")).hasSize(300);
+
+                sold.clear();
+                pieces.drainPermits();
+                String other = second.start("/v1/embeddings", 300, i -> "{'input':'bad " + i + "'}");
+                Patience.await("an open piece", 60, pieces::hasQueuedThreads);
+                BatchClient.ok(second.send("POST", "/batches/" + other + "/cancel", ""));
+                pieces.release(1_000);
+                JsonNode cancelled = second.awaitEnd(other);
+                assertThat(sold).hasSizeBetween(1, 299);
+                assertThat(BatchClient.summary(cancelled))
+                        .isEqualTo("cancelled 300 " + sold.size() + " " + (300 - sold.size()));
+                assertThat(market.state().tabs().values())
+                        .filteredOn(tab -> !tab.closing())
+                        .hasSize(1);
+            }
+        }
     }
 }

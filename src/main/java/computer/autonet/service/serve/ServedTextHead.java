@@ -129,10 +129,7 @@ final class ServedTextHead implements AutoCloseable {
 
     private String start(String text, int tokens) {
         synchronized (tokenizer) {
-            List<InputTokenizer.Word> words = tokenizer.words(text).words();
-            return words.size() <= tokens
-                    ? text
-                    : text.substring(0, words.get(tokens - 1).end());
+            return tokenizer.start(text, tokens);
         }
     }
 

@@ -22,6 +22,7 @@ import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketTab;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.serve.ServerUnderTest;
+import computer.autonet.service.stored.BatchClient;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -205,6 +207,35 @@ class BuyingServerTest {
                 assertThat(error(spent)).isEqualTo("429 insufficient_quota null");
                 assertThat(spent.headers().firstValue("X-Should-Retry")).contains("false");
             }
+        });
+    }
+
+    @Test
+    void files05Files07BatchesShareTheBudgetWithLiveRequestsAndHaveReceipts() throws Exception {
+        Path bert = ByteLevelBert.write(folder.resolve("bert"), 1);
+        IntFunction<String> text = i -> "{'input':['good " + i + "','bad " + i + "']}";
+        onNode(node -> {
+            try (var paid = buying(node, bert, "--budget=0.00025", "--publish-model", "--store", folder)) {
+                var api = new BatchClient(paid.url().toString(), "");
+                sell(node, StaffedNode.STRANGER, "0.00001");
+                JsonNode live = paid.answer("/embeddings", text.apply(1));
+
+                JsonNode whole = api.awaitEnd(api.start("/v1/embeddings", 4, text));
+                JsonNode partial = api.awaitEnd(api.start("/v1/embeddings", 20, text));
+
+                assertThat(BatchClient.summary(whole)).as(whole.toString()).isEqualTo("completed 4 4 0");
+                JsonNode line = api.file(whole, "output").get(1);
+                assertThat(line.at("/response/body/data")).isEqualTo(live.get("data"));
+                assertThat(api.file(whole, "receipts")).hasSize(4);
+                requireProved(paid, line.get("id").asText(), bert, 2);
+                // The budget buys 25 texts, and 15 are left for this batch.
+                assertThat(BatchClient.summary(partial)).as(partial.toString()).isEqualTo("failed 20 7 13");
+                assertThat(Amount.parseTokens(partial.get("cost").asText())).isEqualTo(Amount.parseTokens("0.00015"));
+                assertThat(partial.at("/errors/data/0/code").asText()).isEqualTo("insufficient_quota");
+                requireProved(paid, api.file(partial, "output").get(6).get("id").asText(), bert, 2);
+                assertThat(error(paid.post("/embeddings", "{'input':'a'}"))).isEqualTo("429 insufficient_quota null");
+            }
+            assertThat(openTabs(node)).isEmpty();
         });
     }
 }

@@ -56,7 +56,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ServerBatchesTest {
     private static final String CHAT = "/v1/chat/completions";
     private static final String EMBEDDINGS = "/v1/embeddings";
-    private static final IntFunction<String> TEXT = i -> "{'model':'bert','input':'text " + i + "'}";
 
     @TempDir
     Path folder;
@@ -121,6 +120,10 @@ class ServerBatchesTest {
         TinyLlama.write(folder.resolve("llama"));
         ByteLevelBert.write(folder.resolve("bert"), 1);
         TinyHeads.reranker(folder.resolve("ranker"));
+    }
+
+    private static String text(int index) {
+        return "{'model':'bert','input':'text " + index + "'}";
     }
 
     private Path store() {
@@ -200,7 +203,7 @@ class ServerBatchesTest {
         BatchClient api = start("bert");
         String tooLong = "{'input':['a','" + "a ".repeat(3_000) + "']}";
 
-        JsonNode mixed = api.awaitEnd(api.start(EMBEDDINGS, 13, i -> i < 12 ? tooLong : TEXT.apply(i)));
+        JsonNode mixed = api.awaitEnd(api.start(EMBEDDINGS, 13, i -> i < 12 ? tooLong : text(i)));
         JsonNode none = api.awaitEnd(api.start(EMBEDDINGS, 1, i -> tooLong));
 
         assertThat(BatchClient.summary(mixed)).isEqualTo("completed 13 1 12");
@@ -212,7 +215,7 @@ class ServerBatchesTest {
     @Test
     void files03AFileWithBadLinesFailsWithTheirNumbers() throws IOException {
         BatchClient api = start("bert", "ranker");
-        String good = BatchClient.lines(EMBEDDINGS, 1, TEXT);
+        String good = BatchClient.lines(EMBEDDINGS, 1, ServerBatchesTest::text);
         String file = api.upload(good + "\n" + good + "{'custom_id':\n" + good.replace("'0'", "7")
                 + good.replace("'0'", "'a'").replace(EMBEDDINGS, CHAT)
                 + good.replace("'0'", "'b'").replace("bert", "gpt")
@@ -256,9 +259,9 @@ class ServerBatchesTest {
     void files06ACancelledOrExpiredBatchKeepsItsFinishedRows() throws IOException {
         BatchClient api = start("bert");
         pieces.drainPermits();
-        String first = api.start(EMBEDDINGS, 200, TEXT);
+        String first = api.start(EMBEDDINGS, 200, ServerBatchesTest::text);
         api.awaitAnswers(first);
-        String waiting = api.start(EMBEDDINGS, 5, TEXT);
+        String waiting = api.start(EMBEDDINGS, 5, ServerBatchesTest::text);
         Patience.await("its check", 30, () -> api.batch(waiting).hasNonNull("in_progress_at"));
         api.send("POST", "/batches/" + waiting + "/cancel", "");
         assertThat(BatchClient.summary(api.awaitEnd(waiting))).isEqualTo("cancelled 5 0 5");
@@ -274,7 +277,7 @@ class ServerBatchesTest {
                 .hasSize(136)
                 .allMatch(line -> line.at("/error/code").asText().equals("batch_cancelled"));
 
-        String late = api.start(EMBEDDINGS, 200, TEXT);
+        String late = api.start(EMBEDDINGS, 200, ServerBatchesTest::text);
         api.awaitAnswers(late);
         clock.addAndGet(StoredBatch.WINDOW.toMillis());
         pieces.release(2);
@@ -287,7 +290,7 @@ class ServerBatchesTest {
     void files01ABatchContinuesAfterARestartAndASecondServerCannotTouchIt() throws IOException {
         BatchClient first = start("bert");
         pieces.drainPermits();
-        String id = first.start(EMBEDDINGS, 100, TEXT);
+        String id = first.start(EMBEDDINGS, 100, ServerBatchesTest::text);
         first.awaitAnswers(id);
         BatchClient.ok(first.send(
                 "DELETE", "/files/" + first.batch(id).get("input_file_id").asText(), ""));
@@ -340,7 +343,7 @@ class ServerBatchesTest {
         assertThat(error(api.upload(new byte[100_001], "purpose", "batch"))).isEqualTo("413 storage_full null");
         assertThat(declaring(URI.create(api.url()), 300 << 20)).contains("413", "request_too_large");
         assertThat(stored()).hasSize(1 + 2 * 2);
-        JsonNode large = api.awaitEnd(api.start(EMBEDDINGS, 200, TEXT));
+        JsonNode large = api.awaitEnd(api.start(EMBEDDINGS, 200, ServerBatchesTest::text));
         assertThat(large.at("/errors/data/0/code").asText()).isEqualTo("storage_full");
 
         String brief = BatchClient.ok(api.upload(small, "purpose", "batch", "expires_after[seconds]", "3600"))

@@ -131,6 +131,17 @@ public final class InputTokenizer implements AutoCloseable {
         return alone.exceedMaxLength() ? query.substring(0, query.offsetByCodePoints(0, end)) : query;
     }
 
+    /** The start of a text up to the end of this many of its tokens; all of it if the model reads no more than that. */
+    public String start(String text, int tokens) {
+        String prepared = prepare(text);
+        List<CharSpan> spans = Arrays.stream(sentences.tokenizer().encoding(prepared).getCharTokenSpans())
+                .filter(Objects::nonNull)
+                .toList();
+        return spans.size() <= tokens
+                ? text
+                : prepared.substring(0, prepared.offsetByCodePoints(0, spans.get(tokens - 1).getEnd()));
+    }
+
     /** The words of a text, as {@link WordSplitter} finds them. */
     public Words words(String text) {
         String prepared = prepare(text);

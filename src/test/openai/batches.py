@@ -1,0 +1,66 @@
+"""Runs whole batches, LangChain's embeddings and Cohere's reranking. Arguments: base URL, key, chat model, encoder, reranker."""
+
+import json
+import sys
+import time
+from typing import Any
+from unittest import TestCase
+
+import cohere
+import openai
+import tiktoken
+import tiktoken.registry
+from langchain_openai import OpenAIEmbeddings
+
+url, key, model, encoder, reranker = sys.argv[1:]
+client = openai.OpenAI(base_url=url, api_key=key, _strict_response_validation=True)
+lenient = openai.OpenAI(base_url=url, api_key=key)
+check = TestCase()
+
+
+def run(endpoint: Any, bodies: list[dict[str, Any]]) -> tuple[openai.types.Batch, list[Any]]:
+    lines = [{"custom_id": str(i), "method": "POST", "url": endpoint, "body": body} for i, body in enumerate(bodies)]
+    file = client.files.create(file=("in.jsonl", "\n".join(map(json.dumps, lines)).encode()), purpose="batch")
+    batch = client.batches.create(input_file_id=file.id, endpoint=endpoint, completion_window="24h", metadata={"a": "b"})
+    while batch.status in ("validating", "in_progress", "finalizing"):
+        time.sleep(0.2)
+        batch = client.batches.retrieve(batch.id)
+    assert batch.status == "completed" and batch.output_file_id and batch.metadata == {"a": "b"}, batch
+    return batch, [json.loads(line) for line in client.files.content(batch.output_file_id).text.splitlines()]
+
+
+question = [{"role": "user", "content": "What is the capital of France?"}]
+chat: dict[str, Any] = {"model": model, "messages": question, "max_tokens": 12, "temperature": 0}
+batch, answers = run("/v1/chat/completions", [chat, {**chat, "presence_penalty": 3}])
+reply = openai.types.chat.ChatCompletion.model_validate(answers[0]["response"]["body"])
+assert reply.choices[0].message.content == client.chat.completions.create(**chat).choices[0].message.content
+assert batch.error_file_id and client.files.content(batch.error_file_id).json()["custom_id"] == "1"
+receipt = lenient.get("/receipts/" + reply.id, cast_to=object)
+
+texts = ["good", "bad good"]
+vectors = [item.embedding for item in lenient.embeddings.create(model=encoder, input=texts, encoding_format="float").data]
+second, answers = run("/v1/embeddings", [{"model": encoder, "input": text} for text in texts])
+assert [line["response"]["body"]["data"][0]["embedding"] for line in answers] == vectors
+assert [each.id for each in client.batches.list(limit=1)] == [second.id, batch.id]
+check.assertRaises(openai.ConflictError, client.batches.cancel, batch.id)
+for stored in client.files.list(limit=2):
+    assert client.files.retrieve(stored.id) == stored and client.files.delete(stored.id).deleted
+assert not client.files.list().data
+
+# By default LangChain sends the token ids of OpenAI's vocabulary, which it would download. A vocabulary of bytes stands in for that.
+tiktoken.registry.ENCODINGS["cl100k_base"] = tiktoken.Encoding(
+    "cl100k_base", pat_str=".", mergeable_ranks={bytes([i]): i for i in range(256)}, special_tokens={}
+)
+settings: dict[str, Any] = {"base_url": url, "api_key": key, "model": encoder}
+with check.assertRaisesRegex(openai.BadRequestError, "check_embedding_ctx_length=False"):
+    OpenAIEmbeddings(**settings).embed_documents(texts)
+for found, wanted in zip(OpenAIEmbeddings(**settings, check_embedding_ctx_length=False).embed_documents(texts), vectors, strict=True):
+    assert max(abs(a - b) for a, b in zip(found, wanted, strict=True)) < 1e-7
+
+ranker = cohere.ClientV2(api_key=key, base_url=url.removesuffix("/v1"))
+ranked = ranker.rerank(model=reranker, query="good", documents=["bad good", "bad bad", "good"], max_tokens_per_doc=1)
+scores = {result.index: result.relevance_score for result in ranked.results}
+assert scores[0] == scores[1] != scores[2] and ranked.id
+lenient.get("/receipts/" + ranked.id, cast_to=object)
+
+print(json.dumps({"text": reply.choices[0].message.content, "receipt": receipt}))
