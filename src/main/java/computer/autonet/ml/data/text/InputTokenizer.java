@@ -134,12 +134,14 @@ public final class InputTokenizer implements AutoCloseable {
     /** The start of a text up to the end of this many of its tokens; all of it if the model reads no more than that. */
     public String start(String text, int tokens) {
         String prepared = prepare(text);
-        List<CharSpan> spans = Arrays.stream(sentences.tokenizer().encoding(prepared).getCharTokenSpans())
+        List<CharSpan> spans = Arrays.stream(
+                        sentences.tokenizer().encoding(prepared).getCharTokenSpans())
                 .filter(Objects::nonNull)
                 .toList();
         return spans.size() <= tokens
                 ? text
-                : prepared.substring(0, prepared.offsetByCodePoints(0, spans.get(tokens - 1).getEnd()));
+                : prepared.substring(
+                        0, prepared.offsetByCodePoints(0, spans.get(tokens - 1).getEnd()));
     }
 
     /** The words of a text, as {@link WordSplitter} finds them. */
