@@ -94,7 +94,7 @@ final class ErrorReference {
             new Area("gateway", "gateway/"),
             new Area("demo", "app/demo/"),
             new Area("bench", "app/bench/"),
-            new Area("serve", "serve/|buying/|proxy/|language/"),
+            new Area("serve", "serve/|buying/|stored/|proxy/|language/"),
             new Area("agents", "mcp/|agent/"),
             new Area("batch jobs", "batch/"),
             new Area("market", "market/|inference/"),

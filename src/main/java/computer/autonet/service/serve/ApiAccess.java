@@ -55,6 +55,7 @@ public final class ApiAccess {
                 ? response
                 : response.addHeader(RawHeader.create("Access-Control-Allow-Origin", "*"))
                         .addHeader(RawHeader.create("Access-Control-Allow-Headers", "Authorization, *"))
+                        .addHeader(RawHeader.create("Access-Control-Allow-Methods", "GET, POST, DELETE"))
                         .addHeader(RawHeader.create(
                                 "Access-Control-Expose-Headers", "Retry-After, X-Request-Id, X-Should-Retry"));
     }

@@ -1,5 +1,6 @@
 package computer.autonet.service.stored;
 
+import java.util.Locale;
 import computer.autonet.base.Causes;
 import computer.autonet.base.CodedException;
 import computer.autonet.client.RefusedException;
@@ -150,18 +151,28 @@ final class BatchQueue {
 
     private static Failure failure(Throwable cause) {
         if (cause instanceof RefusedException e) {
-            return new Failure(e.code(), ApiError.bought(e.code(), e.detail(), e.remedy()));
+            return failure(e.code(), e.detail(), e.remedy());
         }
         if (cause instanceof CodedException e) {
-            return new Failure(e.code(), ApiError.bought(e.code(), e.problem(), e.remedy()));
+            return failure(e.code(), e.problem(), e.remedy());
         }
         if (cause instanceof UnreachableException) {
-            return new Failure(UNREACHABLE, ApiError.bought(UNREACHABLE, "the gateway does not answer", "retry later"));
+            return failure(UNREACHABLE, "the gateway does not answer", "retry later");
         }
         ApiError error = ApiError.of(cause);
         return new Failure(
                 cause instanceof IOException || cause instanceof UncheckedIOException ? NOT_WRITTEN : error.code(),
                 error);
+    }
+
+    /** The journal knows what was charged, so no outcome is unknown. */
+    private static Failure failure(String code, String problem, String remedy) {
+        ApiError error = ApiError.bought(code, problem, remedy);
+        return new Failure(
+                code,
+                error.code().equals("outcome_unknown")
+                        ? new ApiError(500, code.toLowerCase(Locale.ROOT), null, problem + "; " + remedy)
+                        : error);
     }
 
     /** A batch that cannot go on is first stopped, which keeps its answers. Only if that fails too does it end without them. */

@@ -143,7 +143,7 @@ final class FileUpload {
         }
         String name = Tables.at(fields, FILE);
         if (name.length() > MAX_NAME_CHARS) {
-            throw ApiError.invalid(FILE, "a file whose name has at most " + MAX_NAME_CHARS + " characters");
+            throw ApiError.invalid("file", "a file whose name has at most " + MAX_NAME_CHARS + " characters");
         }
         store.requireRoomForUpload();
         return store.addFile(
@@ -196,7 +196,7 @@ final class FileUpload {
         return new ApiError(
                 413,
                 "request_too_large",
-                FILE,
+                "file",
                 "the file is too large; send at most " + (ServerStore.MAX_FILE_BYTES >> 20) + " MiB");
     }
 }

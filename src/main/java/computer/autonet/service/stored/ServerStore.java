@@ -185,12 +185,12 @@ final class ServerStore implements AutoCloseable {
                         .mapToLong(batch -> batch.work().reserved())
                         .sum();
         if (fileBytes + promised + kept > maxBytes) {
-            throw full("this needs " + mebibytes(kept) + ", and the server's store has "
+            throw new ApiError(413, "storage_full", null, "this needs " + mebibytes(kept) + ", and the server's store has "
                     + mebibytes(Math.max(0, maxBytes - fileBytes - promised))
                     + " left; delete files, send less, or raise --store-size");
         }
         if (folder.toFile().getUsableSpace() - promised - onDisk < SPARE_BYTES) {
-            throw full("the server's disk has no room for " + mebibytes(onDisk)
+            throw new ApiError(413, "storage_full", null, "the server's disk has no room for " + mebibytes(onDisk)
                     + " more; delete files, send less, or give the server another --store");
         }
     }
@@ -199,13 +199,9 @@ final class ServerStore implements AutoCloseable {
         return String.format(Locale.ROOT, "%,.1f MiB", bytes / (double) (1 << 20));
     }
 
-    private static ApiError full(String message) {
-        return new ApiError(413, "storage_full", null, message);
-    }
-
     synchronized void requireRoomForUpload() {
         if (files.size() >= MAX_FILES) {
-            throw full("the server keeps " + MAX_FILES + " files; delete some");
+            throw new ApiError(413, "storage_full", null, "the server keeps " + MAX_FILES + " files; delete some");
         }
     }
 
