@@ -1,6 +1,5 @@
 package computer.autonet.service.stored;
 
-import java.util.Locale;
 import computer.autonet.base.Causes;
 import computer.autonet.base.CodedException;
 import computer.autonet.client.RefusedException;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -185,13 +185,21 @@ final class ServerStore implements AutoCloseable {
                         .mapToLong(batch -> batch.work().reserved())
                         .sum();
         if (fileBytes + promised + kept > maxBytes) {
-            throw new ApiError(413, "storage_full", null, "this needs " + mebibytes(kept) + ", and the server's store has "
-                    + mebibytes(Math.max(0, maxBytes - fileBytes - promised))
-                    + " left; delete files, send less, or raise --store-size");
+            throw new ApiError(
+                    413,
+                    "storage_full",
+                    null,
+                    "this needs " + mebibytes(kept) + ", and the server's store has "
+                            + mebibytes(Math.max(0, maxBytes - fileBytes - promised))
+                            + " left; delete files, send less, or raise --store-size");
         }
         if (folder.toFile().getUsableSpace() - promised - onDisk < SPARE_BYTES) {
-            throw new ApiError(413, "storage_full", null, "the server's disk has no room for " + mebibytes(onDisk)
-                    + " more; delete files, send less, or give the server another --store");
+            throw new ApiError(
+                    413,
+                    "storage_full",
+                    null,
+                    "the server's disk has no room for " + mebibytes(onDisk)
+                            + " more; delete files, send less, or give the server another --store");
         }
     }
 
