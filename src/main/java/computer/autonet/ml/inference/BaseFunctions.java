@@ -1,7 +1,6 @@
 package computer.autonet.ml.inference;
 
 import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.hub.HubName;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.hub.PretrainedDecoder;
@@ -65,11 +64,11 @@ public final class BaseFunctions {
     /** An encoder has one function for its head, and one for each kind of vector. They share the encoder's blobs. */
     public static LocalFunction of(
             String nameOrFolder, Quantization quantization, EncoderUse use, Consumer<String> progress) {
-        if (PathNames.existing(nameOrFolder).filter(ModelFolder::holdsModel).isPresent()) {
+        if (TrainedFunctions.source(nameOrFolder).isPresent()) {
             throw new DataException(
                     DataException.Reason.MODEL_UNSUPPORTED,
                     nameOrFolder + " holds a trained model, not a pretrained base",
-                    "name its project, or a Hugging Face model");
+                    "name a Hugging Face model, or its folder");
         }
         var hub = new ModelHub(System.getenv(), progress);
         LocalFunction read = read(nameOrFolder, quantization, use, hub, progress);
@@ -129,7 +128,7 @@ public final class BaseFunctions {
         return local(normalize ? manifest : PretrainedHead.POOLING.apply(manifest), encoder.frozen(), files);
     }
 
-    private static LocalFunction local(SavedModel model) {
+    static LocalFunction local(SavedModel model) {
         return local(model.manifest(), model.frozen(), model.preprocessing());
     }
 

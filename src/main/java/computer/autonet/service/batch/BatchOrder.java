@@ -4,6 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.ml.hub.ModelHub;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.terminal.CliException;
@@ -64,11 +65,13 @@ public record BatchOrder(
         /** A model that may be private needs {@code publishModel}. */
         public static Consent of(Optional<String> model, boolean publishModel, boolean sameAnswer) {
             return new Consent(
-                    () -> publishModel
-                            || model.filter(new ModelHub(System.getenv(), note -> {})::mayBePrivate)
-                                    .isEmpty(),
-                    "--publish-model",
-                    sameAnswer);
+                    () -> publishModel || model.filter(Consent::mayBePrivate).isEmpty(), "--publish-model", sameAnswer);
+        }
+
+        /** A trained model may also be an archive. */
+        private static boolean mayBePrivate(String model) {
+            return PathNames.existing(model).isPresent()
+                    || new ModelHub(System.getenv(), note -> {}).mayBePrivate(model);
         }
     }
 

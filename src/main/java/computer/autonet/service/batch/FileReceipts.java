@@ -11,9 +11,11 @@ import computer.autonet.port.file.FileAccess;
 import computer.autonet.port.file.Renames;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.TrainingColumns;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.service.output.ResultFormat;
 import computer.autonet.service.proof.ReceiptModel;
+import computer.autonet.support.JsonMappers;
 import computer.autonet.support.Plural;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.OutputFile;
@@ -51,6 +53,9 @@ public final class FileReceipts {
 
     /** Whether each answer has only its token count, because row i of the .npy result is its vector. */
     public static final String VECTORS_IN_RESULT = "vectors_in_result";
+
+    /** What a trained model's folder says about its table, if anything. The result's warnings depend on it. */
+    public static final String TRAINING = "training";
 
     private final JobModel model;
     private final ReceiptModel named;
@@ -146,6 +151,9 @@ public final class FileReceipts {
                 .put(VECTORS_IN_RESULT, inResult);
         job.set(MODEL, named.toJson());
         job.set(OPTIONS, JobRecord.write(request));
+        if (!model.training().equals(TrainingColumns.UNKNOWN)) {
+            job.set(TRAINING, JsonMappers.JSON.valueToTree(model.training()));
+        }
         try {
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !ProofFile.isOne(file)) {
                 throw CliException.users(

@@ -13,7 +13,9 @@ import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.ml.hub.ModelHub;
+import computer.autonet.ml.inference.TrainedFunctions;
 import computer.autonet.port.market.LocalFunction;
+import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.protocol.account.NetworkFee;
 import computer.autonet.protocol.court.NetworkCourt;
@@ -238,7 +240,11 @@ public record JobMarkets(Session session, BatchOrder order, SoldWork work, long 
         if (!missing.isEmpty() && !order.consent().upload().getAsBoolean()) {
             throw CliException.users(
                     "CONSENT_MISSING",
-                    "the providers need files of yours that may be private, and anyone could then download them",
+                    local.function() instanceof MarketFunction.Model model
+                                    && model.trained().isPresent()
+                            ? "the providers need your model, and anyone could then download "
+                                    + TrainedFunctions.CONTENTS
+                            : "the providers need files of yours that may be private, and anyone could then download them",
                     "add " + order.consent().uploadFlag() + " to allow that");
         }
         ProgressMeter.forEach(

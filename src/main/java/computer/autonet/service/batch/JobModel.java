@@ -14,6 +14,7 @@ import computer.autonet.ml.inference.GenerationJson;
 import computer.autonet.ml.inference.MarketGenerator;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.inference.ModelLoader;
+import computer.autonet.ml.inference.TrainedFunctions;
 import computer.autonet.ml.training.EngineChoice;
 import computer.autonet.ml.training.GuardedDevice;
 import computer.autonet.port.file.BoundedInput;
@@ -124,6 +125,22 @@ public record JobModel(
                 () -> loader.sold(saved),
                 trained.training(),
                 loader.device());
+    }
+
+    /** The same model with the function that a market sells (FUNC-09). */
+    public static JobModel forSale(SharedModel trained, Quantization quantization, ModelLoader loader) {
+        JobModel here = of(trained, quantization, loader);
+        return new JobModel(
+                here.definition,
+                here.id,
+                0,
+                Optional.of(TrainedFunctions.of(quantization.apply(trained.saved()))),
+                false,
+                true,
+                here.preprocessing,
+                here.local,
+                here.training,
+                here.device);
     }
 
     /** A name of which the Hub supplies nothing may be a mistyped folder, and fails with that code. */

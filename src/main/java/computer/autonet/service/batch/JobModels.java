@@ -14,6 +14,7 @@ import computer.autonet.ml.inference.HeadlessEncoder;
 import computer.autonet.ml.inference.MarketModelLoader;
 import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.inference.PackedFunctions;
+import computer.autonet.ml.inference.TrainedFunctions;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
@@ -29,8 +30,10 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.service.predict.RemoteModel;
+import computer.autonet.service.predict.SharedModel;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -40,7 +43,7 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
     /**
      * The named model, or else that of the order's market.
      *
-     * @param name a project, a Hugging Face name or folder, or the id of a published base
+     * @param name a project, a trained model's folder or archive, a Hugging Face name or folder, or the id of a published model
      * @param round 0 for the best
      * @param quantization must be that of a market or a description that has one (LLAMA-10)
      */
@@ -89,6 +92,12 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
     }
 
     private JobModel named(String name, int round, Quantization quantization, EncoderUse use) {
+        Optional<Path> trained = TrainedFunctions.source(name);
+        if (trained.isPresent()) {
+            try (SharedModel model = SharedModel.read(trained.get())) {
+                return JobModel.forSale(model, quantization, ModelLoader.cpu(threads));
+            }
+        }
         if (!name.matches("project:.*|[0-9a-f]{4,64}")
                 || PathNames.existing(name).isPresent()) {
             return JobModel.of(

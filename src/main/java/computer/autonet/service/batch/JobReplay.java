@@ -8,6 +8,7 @@ import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.port.market.LocalFunction;
+import computer.autonet.port.training.TrainingColumns;
 import computer.autonet.service.proof.ReceiptModel;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,6 +45,11 @@ public final class JobReplay implements AutoCloseable {
 
     /** @param files the model's preprocessing files, or none for a job that only writes texts or vectors */
     public JobReplay(ReceiptModel model, Map<String, byte[]> files, FileRequest request) {
+        this(model, files, TrainingColumns.UNKNOWN, request);
+    }
+
+    /** The same for a job whose warnings depend on what the model's training measured. */
+    public JobReplay(ReceiptModel model, Map<String, byte[]> files, TrainingColumns training, FileRequest request) {
         keepsColumns = !request.input().keep().isEmpty();
         var function = new LocalFunction(
                 model.function(),
@@ -54,7 +60,17 @@ public final class JobReplay implements AutoCloseable {
         JobModel job = JobModel.of(function, false, 0, ModelLoader.cpu(1));
         try {
             task = request.task(
-                    new JobModel(job.definition(), job.id(), 0, job.function(), false, true, () -> files, job.local()),
+                    new JobModel(
+                            job.definition(),
+                            job.id(),
+                            0,
+                            job.function(),
+                            false,
+                            true,
+                            () -> files,
+                            job.local(),
+                            training,
+                            Optional.empty()),
                     note -> {});
         } catch (RuntimeException e) {
             close();

@@ -1,5 +1,8 @@
 package computer.autonet.service.receipt;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
@@ -11,11 +14,13 @@ import computer.autonet.engine.batch.RowResult;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.market.Pieces;
 import computer.autonet.port.market.RowLeaf;
+import computer.autonet.port.training.TrainingColumns;
 import computer.autonet.service.batch.FileReceipts;
 import computer.autonet.service.batch.JobRecord;
 import computer.autonet.service.batch.JobReplay;
 import computer.autonet.service.output.ResultFormat;
 import computer.autonet.service.proof.ReceiptModel;
+import computer.autonet.support.JsonMappers;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import java.io.IOException;
@@ -24,6 +29,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -123,13 +129,28 @@ final class BoughtFile implements AutoCloseable {
             if (job.path(FileReceipts.VECTORS_IN_RESULT).asBoolean()) {
                 vectors = Optional.of(new NpyVectors(out));
             }
-            var job = new JobReplay(model, files, JobRecord.read(options(), data, copy));
+            var job = new JobReplay(model, files, training(), JobRecord.read(options(), data, copy));
             replay = Optional.of(job);
             inputs = job.read(this.job.path(FileReceipts.NAMED_MARKET).asBoolean(), watched)
                     .iterator();
             return job;
         } catch (IOException e) {
             throw CliException.io("FILE_UNREADABLE", out, e);
+        }
+    }
+
+    private TrainingColumns training() {
+        try {
+            return job.has(FileReceipts.TRAINING)
+                    ? Objects.requireNonNullElse(
+                            JsonMappers.JSON
+                                    .copy()
+                                    .setDefaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
+                                    .treeToValue(job.get(FileReceipts.TRAINING), TrainingColumns.class),
+                            TrainingColumns.UNKNOWN)
+                    : TrainingColumns.UNKNOWN;
+        } catch (JsonProcessingException e) {
+            throw ProofFile.failure(beside, new IOException("its ranges of the model's columns are damaged", e));
         }
     }
 

@@ -14,17 +14,14 @@ import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.market.RowLeaf;
-import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Quantization;
-import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.market.ModelName;
 import computer.autonet.service.batch.JobModel;
 import computer.autonet.service.predict.SharedModel;
 import computer.autonet.service.proof.ReceiptModel;
 import computer.autonet.support.UserError;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,11 +49,8 @@ public final class ReceiptFunction implements AutoCloseable {
         String source = how.folder.map(Path::toString).orElseGet(() -> hubName(model));
         LocalFunction found;
         if (model.function().trained().isPresent()) {
-            SharedModel trained = SharedModel.read(how.folder.orElseThrow());
-            local = JobModel.of(trained, quantization, cpu);
-            SavedModel saved = quantization.apply(trained.saved());
-            var function = new MarketFunction.Model(saved.manifest(), Optional.of(saved.id()));
-            found = new LocalFunction(function, BlobSource.of(function.awaitsPacking() ? saved.blobs() : List.of()));
+            local = JobModel.forSale(SharedModel.read(how.folder.orElseThrow()), quantization, cpu);
+            found = local.function().orElseThrow();
         } else {
             found = BaseFunctions.of(source, quantization, use(manifest), how.progress);
             local = JobModel.of(found, false, 0, cpu);
