@@ -37,6 +37,10 @@ final class InferCall {
     }
 
     private void progress(String line) {
+        report(call, line);
+    }
+
+    static void report(TrainingCall call, String line) {
         Notice.in(line).ifPresentOrElse(call::notice, () -> call.info(line));
     }
 

@@ -35,6 +35,12 @@ public final class JobReports {
         return add(report, result.findings(), result.destination().json());
     }
 
+    /** The purchase of one prompt, without its answer. */
+    public static Report ofPrompt(JobResult result) {
+        Report report = add(of(result.model()), result.purchase().orElseThrow());
+        return add(report, result.findings(), false);
+    }
+
     public static Report of(JobModel model) {
         return new Report()
                 .with("round", positive(model.round()))

@@ -33,6 +33,7 @@ import picocli.CommandLine.ParameterException;
         footer = {
             "Example: autonet infer --project HEX --input digits:0-9",
             "         autonet infer --model OWNER/NAME --input texts.csv --out vectors.csv --budget 5",
+            "         autonet infer --model OWNER/NAME --prompt 'Capital of France?' --budget 1",
             "         autonet infer --market HEX --input new.csv --budget 1 --check 10%% --as alice",
             "Inputs are those of predict. The built-in networks take images, or rows of pixel values from 0 to 1."
         })

@@ -20,6 +20,8 @@ import computer.autonet.service.batch.FileReceipts;
 import computer.autonet.service.batch.FileRequest;
 import computer.autonet.service.batch.JobModel;
 import computer.autonet.service.batch.JobModels;
+import computer.autonet.service.batch.JobResult;
+import computer.autonet.service.values.PromptPurchase;
 import computer.autonet.support.Cores;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
@@ -29,6 +31,7 @@ import computer.autonet.terminal.Session;
 import computer.autonet.terminal.TextFile;
 import computer.autonet.terminal.Topic;
 import computer.autonet.terminal.output.OutputOptions;
+import computer.autonet.terminal.output.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,7 +63,7 @@ final class PurchaseFlags {
             names = "--model",
             paramLabel = "NAME",
             description =
-                    "Buy this model's results from every willing machine: a Hugging Face name or folder, a published base's id, or a project.")
+                    "Buy this model's results from every willing machine: a Hugging Face name or folder, a folder that train wrote, a published model's id, or a project.")
     @Nullable
     String model;
 
@@ -81,6 +84,13 @@ final class PurchaseFlags {
                     "Receipts are saved beside --out by default. --receipts also buys kept answers again that have none.")
     @Nullable
     Boolean receipts;
+
+    @Option(
+            names = "--receipt",
+            paramLabel = "FILE",
+            description = "With --model and --prompt: write the answer's receipt here.")
+    @Nullable
+    Path receipt;
 
     @Mixin
     BatchFlags buyer = new BatchFlags();
@@ -148,13 +158,15 @@ final class PurchaseFlags {
                     call.output().command.commandLine(),
                     (model == null
                                     ? "--market needs --as and one of --input, --prompt and --request"
-                                    : "--model needs --as and --input")
+                                    : "--model needs --as and one of --input and --prompt")
                             + ", and replaces --project");
         }
         if (threads < 1 || (machines != null && machines < 1)) {
             throw CliException.users("FLAG_INVALID", "--threads or --machines is below 1", "give 1 or more");
         }
-        Optional<JsonNode> request = flags.has("--input") ? Optional.empty() : Optional.of(request());
+        Optional<JsonNode> request = flags.has("--input") || model != null ? Optional.empty() : Optional.of(request());
+        Optional<PromptPurchase> question = Optional.ofNullable(model == null ? null : prompt)
+                .map(given -> new PromptPurchase(given, text.prompts(), Optional.ofNullable(receipt)));
         BatchOrder order = buyer.order(
                 context,
                 call.gateway(),
@@ -164,14 +176,40 @@ final class PurchaseFlags {
                     session,
                     order,
                     cache.settings(),
-                    FileReceipts.Mode.of(Optional.ofNullable(receipts)),
+                    question.map(PromptPurchase::receipts)
+                            .orElseGet(() -> FileReceipts.Mode.of(Optional.ofNullable(receipts))),
                     caller.isPresent() ? caller.get()::progress : call.output()::progress);
             JobModel found = new JobModels(purchase, threads, context.trainer())
-                    .find(Optional.ofNullable(model), call.round(), text.quantization(), use(call, request.isEmpty()));
+                    .find(
+                            Optional.ofNullable(model),
+                            call.round(),
+                            text.quantization(),
+                            use(call, flags.has("--input")));
+            if (question.isPresent()) {
+                question.get().buy(found, purchase, (result, row) -> print(result, row, call.output()));
+                return;
+            }
             request.ifPresentOrElse(
                     new SinglePurchase(purchase, found, call.output(), prompt != null)::run,
                     () -> runFile(call, purchase, found));
         }
+    }
+
+    /** People get only the reply on stdout. JSON has the keys of {@code predict --prompt}. */
+    private boolean print(JobResult result, JsonNode row, OutputOptions output) {
+        String reply = row.path("text").asText();
+        Report report = JobReports.ofPrompt(result)
+                .with("finish", row.path("finish").asText())
+                .with("prompt tokens", row.path("prompt_tokens").asInt())
+                .with("generated tokens", row.path("completion_tokens").asInt())
+                .with("receipt", Optional.ofNullable(receipt));
+        if (output.json()) {
+            output.print(report.with("text", reply));
+        } else {
+            report.text().lines().forEach(output::progress);
+            output.lines(List.of(reply.split("\n", -1)), report);
+        }
+        return !output.unread();
     }
 
     /** Only a model that is named here can take its function from the file. */
@@ -197,33 +235,41 @@ final class PurchaseFlags {
                         "--mandate",
                         "--quantize",
                         "--threads")
-                .onlyWith("--market", "--prompt", "--request")
-                .onlyWith("--model", "--court", "--publish-model")
+                .onlyWith(flags.has("--market") ? "--market" : "--model", "--prompt")
+                .onlyWith("--market", "--request")
+                .onlyWith("--model", "--court", "--publish-model", "--receipt")
+                .onlyWith("--prompt", "--receipt")
                 .onlyWith("--choices", "--allow-same-answer", "--describe")
                 .onlyWith("--estimate", "--machines")
-                .onlyWith("--input", "--out", "--text", "--decimal", "--model")
+                .onlyWith("--input", "--out", "--text", "--decimal")
+                .onlyWith(prompt == null ? "--input" : "--prompt", "--model")
                 .onlyWith(flags.has(source) && flags.has("--input") ? source : "--prompt", "--max-tokens");
         for (String needed : List.of(source, "--input")) {
             flags.onlyWith(
                             needed,
                             "--estimate",
                             "--keep-going",
-                            "--piece-time",
-                            "--journal",
                             "--receipts",
                             "--embed",
+                            "--template",
+                            "--template-file",
+                            "--choices",
+                            "--schema")
+                    .onlyWith(needed, EncoderFlags.NAMES.toArray(String[]::new));
+        }
+        // A prompt for a named model is a job too.
+        for (String needed : List.of(source, model != null && prompt != null ? "--prompt" : "--input")) {
+            flags.onlyWith(
+                            needed,
+                            "--piece-time",
+                            "--journal",
                             "--chat",
                             "--no-chat",
                             "--system",
                             "--temperature",
                             "--top-p",
                             "--seed",
-                            "--stop",
-                            "--template",
-                            "--template-file",
-                            "--choices",
-                            "--schema")
-                    .onlyWith(needed, EncoderFlags.NAMES.toArray(String[]::new))
+                            "--stop")
                     .onlyWith(needed, CacheFlags.NAMES.toArray(String[]::new));
         }
     }

@@ -170,7 +170,7 @@ public final class TextFlags {
                 : temperature;
     }
 
-    private PromptSettings prompts() {
+    PromptSettings prompts() {
         if (template != null && templateFile != null) {
             throw CliException.users(
                     "OPTIONS_INVALID", "--template and --template-file exclude each other", "leave out one");

@@ -5,14 +5,21 @@ import computer.autonet.base.Hash;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.service.predict.SharedModel;
+import computer.autonet.service.values.SharedBase;
 import computer.autonet.terminal.CliException;
+import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the most recently used models loaded. A model is identified by its config, which has the hashes of all its files. */
@@ -41,7 +48,10 @@ final class LoadedModels {
         }
     }
 
-    private final Map<Key, Entry> entries = new LinkedHashMap<>(MAX_MODELS, 0.75f, true);
+    /** A name keeps its revision while it is loaded. A folder's files are known by their sizes and times. */
+    private record BaseKey(SharedBase.Choice choice, List<String> files) {}
+
+    private final Map<Record, Entry> entries = new LinkedHashMap<>(MAX_MODELS, 0.75f, true);
     private final long maxBytes;
 
     /** @param maxBytes of weights; only models in use and the last one may exceed it */
@@ -80,6 +90,39 @@ final class LoadedModels {
         }
     }
 
+    /** For a pretrained model. */
+    void useBase(SharedBase.Choice choice, Consumer<String> progress, Consumer<SharedBase> work) {
+        var key = new BaseKey(choice, fileStamps(choice.source()));
+        Entry entry = find(key);
+        if (entry == null) {
+            var base = new SharedBase(choice, progress);
+            entry = add(key, new Entry(base, base::close, base.bytes()));
+        }
+        try {
+            work.accept((SharedBase) entry.model);
+        } finally {
+            release(entry);
+        }
+    }
+
+    /** The second level has the pooling and the dense layers of a sentence encoder. */
+    private static List<String> fileStamps(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> found = Files.walk(folder, 2, FileVisitOption.FOLLOW_LINKS)) {
+            return found.map(Path::toFile)
+                    .filter(File::isFile)
+                    .map(file -> file + " " + file.length() + " " + file.lastModified())
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw CliException.io("FILE_UNREADABLE", folder, e);
+        } catch (UncheckedIOException e) {
+            throw CliException.io("FILE_UNREADABLE", folder, Objects.requireNonNull(e.getCause()));
+        }
+    }
+
     private static long statisticsWritten(Path folder) {
         try {
             return Files.getLastModifiedTime(folder.resolve(ModelStatistics.FILE))
@@ -94,7 +137,7 @@ final class LoadedModels {
         trim(maxBytes / 16);
     }
 
-    private synchronized @Nullable Entry find(Key key) {
+    private synchronized @Nullable Entry find(Record key) {
         Entry entry = entries.get(key);
         if (entry != null) {
             entry.users++;
@@ -103,7 +146,7 @@ final class LoadedModels {
     }
 
     /** Another thread may have loaded the same model. The unused copy holds nothing that needs closing. */
-    private synchronized Entry add(Key key, Entry loaded) {
+    private synchronized Entry add(Record key, Entry loaded) {
         Entry entry = entries.computeIfAbsent(key, absent -> loaded);
         entry.users++;
         trim(maxBytes);

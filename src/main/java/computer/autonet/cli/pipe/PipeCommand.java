@@ -13,6 +13,7 @@ import computer.autonet.cli.train.PredictCommand;
 import computer.autonet.cli.train.TrainCommand;
 import computer.autonet.service.predict.Predictor;
 import computer.autonet.service.predict.SharedModel;
+import computer.autonet.service.values.SharedBase;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.support.ProgressScope;
 import computer.autonet.terminal.KeystoreOptions;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToIntBiFunction;
@@ -59,6 +61,7 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
             case "train" -> new TrainCommand();
             case "infer" -> new PipedInfer(call).command();
             case "project" -> ClientCommands.line(new ProjectCommands(StandardContext.create()), "close");
+            case "load" -> new PipedLoad();
             case "receipt" -> new ReceiptCommand();
             case "verify" -> new VerifyCommand().with(new ModelVerifyFlags());
             default -> new PredictCommand();
@@ -87,6 +90,8 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
                         .println(flags.run(verify.modelFolder(), call::report).json());
             } else if (line.getCommand() instanceof ReceiptCommand receipt) {
                 return receipt.call();
+            } else if (line.getCommand() instanceof PipedLoad load) {
+                load.run(models, new PipedInfer(call)::progress);
             } else if (line.getCommand() instanceof InferCommand infer) {
                 models.makeRoomForTraining();
                 return infer.call();
@@ -111,11 +116,14 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
         Path folder = command.folder();
         boolean onDisk = folder.getFileSystem().equals(FileSystems.getDefault());
         LoadedModels.Fetch fetch = onDisk ? () -> {} : call::fetchModel;
+        Optional<SharedBase.Choice> base = command.sharedBase();
         if (request.path("outputs").asBoolean()) {
             command.requirePlainOutputs();
             models.usePredictor(folder, fetch, model -> printOutputs(command, model, out));
         } else if (!command.hasInput()) {
             models.use(folder, fetch, model -> command.generate(model, options));
+        } else if (base.isPresent()) {
+            models.useBase(base.get(), new PipedInfer(call)::progress, command::predict);
         } else if (onDisk && command.needsJob()) {
             models.makeRoomForTraining();
             command.call();

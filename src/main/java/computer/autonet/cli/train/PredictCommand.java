@@ -22,6 +22,7 @@ import computer.autonet.service.predict.PredictionOutput;
 import computer.autonet.service.predict.PredictionTable;
 import computer.autonet.service.predict.Predictor;
 import computer.autonet.service.predict.SharedModel;
+import computer.autonet.service.values.SharedBase;
 import computer.autonet.support.Activity;
 import computer.autonet.support.Cores;
 import computer.autonet.support.ProgressScope;
@@ -168,6 +169,24 @@ public final class PredictCommand implements Callable<Integer> {
             details.addTo(report, predictions.delivered().model());
         }
         output.print(JobReports.add(report, result), request.output().out());
+    }
+
+    /** The pretrained model that runs over INPUT, if it runs on the CPU and so can stay loaded. */
+    public Optional<SharedBase.Choice> sharedBase() {
+        if (input == null || !JobModel.namesBase(folder) || !compute.choice().equals(EngineChoice.CPU)) {
+            return Optional.empty();
+        }
+        FileInference.requirePlain(compute.choice(), details.request());
+        return Optional.of(new SharedBase.Choice(
+                folder, prompting.settings.quantization(), request().use()));
+    }
+
+    /** Runs the model of {@link #sharedBase} over INPUT, and prints the result. */
+    public void predict(SharedBase base) {
+        FileRequest request = request();
+        output.print(
+                JobReports.of(base.run(request, cache.settings(), output::progress)),
+                request.output().out());
     }
 
     private void predictWithBase() {
