@@ -201,7 +201,7 @@ class WithoutProgram(InFolder):
         earlier = script("earlier", '#!/bin/sh\necho "USAGE: Unknown options: $1; see --help" >&2; exit 2')
         self.refusal("PROGRAM_OUTDATED", autonet.train, "a.csv", program=earlier)
         self.refusal("MODEL_NOT_FOUND", autonet.load, "nothing")
-        Path("config.json").write_text('{"model_type": "bert"}')
+        Path("config.json").write_text('{"name": "other"}')
         self.refusal("MODEL_MALFORMED", autonet.load, ".")
 
     def test_keywords_become_flags_and_the_password_does_not(self):

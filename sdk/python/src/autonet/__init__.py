@@ -5,9 +5,10 @@ from typing import TYPE_CHECKING
 
 from .errors import AutonetError, AutonetWarning
 from .inference import infer, predict
+from .pretrained import PretrainedModel, load
 from .progress import Progress
 from .receipts import receipt, verify
-from .trained import TrainedModel, load
+from .trained import TrainedModel
 from .training import cancel, train
 
 # These are imported on first use, because training needs neither gRPC nor cryptography.
@@ -68,6 +69,7 @@ __all__ = [
     "Key",
     "LogEntry",
     "PaidAnswer",
+    "PretrainedModel",
     "Program",
     "Progress",
     "Project",

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 from .command import PathLike, find_program, run, temporary_folder
 from .errors import AutonetError
 from .progress import Listener, listener
-from .trained import data_argument
+from .values import Inputs, Plain, data_argument
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 def receipt(
     result: PathLike,
-    data: PathLike | pd.DataFrame,
+    data: Plain | pd.DataFrame | pd.Series,
     row: int,
     *,
     out: PathLike | None = None,
@@ -28,7 +28,7 @@ def receipt(
 
     Args:
         result: The file that infer wrote, with its .receipts file beside it.
-        data: The frame or file that infer read.
+        data: The list, Series, frame or file that infer read.
         row: The row's position, from 0.
         out: A file to write the receipt to as well.
         program: The autonet launcher. Default: AUTONET_PROGRAM, or else the one on PATH.
@@ -39,7 +39,7 @@ def receipt(
     Raises:
         AutonetError: RECEIPT_MISSING, RECEIPT_MISMATCH, or another of the program's codes.
     """
-    flags: dict[str, Any] = {"data": data_argument(data, "frame"), "row": int(row)}
+    flags: dict[str, Any] = {"data": Inputs.of(data).argument, "row": int(row)}
     if out is not None:
         flags["out"] = os.path.expanduser(out)
     printed = run(find_program(program), "receipt", [data_argument(result, "result")], flags)
@@ -51,7 +51,7 @@ def receipt(
 
 def verify(
     subject: PathLike | Mapping[str, Any],
-    data: PathLike | pd.DataFrame | None = None,
+    data: Plain | pd.DataFrame | pd.Series | None = None,
     *,
     recompute: bool = False,
     progress: bool | Listener = True,
@@ -62,7 +62,7 @@ def verify(
 
     Args:
         subject: A receipt or its file; with data, the file that infer wrote.
-        data: The frame or file that infer read.
+        data: The list, Series, frame or file that infer read.
         recompute: Whether to run the model on this machine too, which may download it.
         progress: Whether to show progress, or a function that receives each Progress.
         program: The autonet launcher. Default: AUTONET_PROGRAM, or else the one on PATH.
@@ -85,7 +85,7 @@ def verify(
     if recompute:
         flags["recompute"] = True
     if data is not None:
-        flags["data"] = data_argument(data, "frame")
+        flags["data"] = Inputs.of(data).argument
     result = run(launcher, "verify", [data_argument(subject, "subject")], flags, report)
     if not result["holds"]:
         raise AutonetError(

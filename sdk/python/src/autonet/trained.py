@@ -4,19 +4,19 @@ from __future__ import annotations
 
 import copy
 import json
-import os
 import shutil
-import sys
 from collections.abc import Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeGuard, TypeVar, overload
+from typing import TYPE_CHECKING, Any, TypeVar, overload
 
 from .columns import column_key
 from .command import PathLike, Piped, find_program, run
 from .errors import AutonetError, warn
+from .inference import model_job
 from .labels import FILE as LABELS_FILE
 from .labels import Labels
 from .progress import Listener, listener
+from .values import Inputs, Plain, advising, data_argument, has_index, is_frame
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -24,28 +24,6 @@ if TYPE_CHECKING:
 FORMAT = "autonet-model-1"
 BASE = "(base)"
 _Result = TypeVar("_Result", "pd.Series", "pd.DataFrame")
-
-
-def is_frame(data: object) -> TypeGuard[pd.DataFrame]:
-    pandas = sys.modules.get("pandas")
-    return pandas is not None and isinstance(data, pandas.DataFrame)
-
-
-def data_argument(data: object, name: str) -> str | Piped:
-    """A frame or a path as an argument of the program."""
-    if is_frame(data):
-        from .frames import json_lines
-
-        return Piped(name, {name: map(str.encode, json_lines(data))})
-    if not isinstance(data, str | os.PathLike):
-        raise TypeError(f"data must be a pandas DataFrame or a path, not {type(data).__name__}")
-    path = os.path.expanduser(data)
-    return os.path.join(".", path) if path.startswith("-") else path
-
-
-def load(folder: PathLike, *, program: PathLike | None = None) -> TrainedModel:
-    """Opens a model folder that train wrote, in Python or on the command line."""
-    return TrainedModel(folder, program=program)
 
 
 class TrainedModel:
@@ -93,11 +71,14 @@ class TrainedModel:
         return dict(self.result.get("metrics", {}))
 
     @overload
-    def predict(self, data: PathLike, **options: Any) -> list[Any]: ...
+    def predict(self, data: Plain, **options: Any) -> list[Any]: ...
     @overload
-    def predict(self, data: pd.DataFrame, **options: Any) -> pd.Series: ...
-    def predict(self, data: PathLike | pd.DataFrame, **options: Any) -> list[Any] | pd.Series:
-        """A class, number, list of tags or embedding for each row: a Series for a frame, or a list for a path.
+    def predict(self, data: pd.DataFrame | pd.Series, **options: Any) -> pd.Series: ...
+    def predict(self, data: Plain | pd.DataFrame | pd.Series, **options: Any) -> list[Any] | pd.Series:
+        """A class, number, list of tags, embedding or generated text for each row.
+
+        The data is a frame, a path, or a list or Series of texts or of dicts. A frame or Series gives a Series with its
+        index, and anything else a list.
 
         threshold={label: 0.3} predicts that class from that probability on. A bare 0.3 applies to the class 1, true or
         yes, or to each tag.
@@ -106,33 +87,38 @@ class TrainedModel:
         For a path, report has them. A column that is unusable in nearly all rows is refused without keep_going=True.
         """
         _refuse(options, explain="explain", interval="predict_interval")
+        if self.task == "generation":
+            self._require_unchanged()
+            texts = model_job(self._argument(), data, options, self._program).values()
+            self._require_unchanged()
+            return texts
         outputs, marks = self._outputs(data, options)
         if self.task == "classification":
             best = [self._names.index(r["class"]) if isinstance(r, dict) else r.index(max(r)) for r in outputs]
-            if not is_frame(data):
+            if not has_index(data):
                 return [self._labels.values[index] for index in best]
             return _marked(self._labels.series().take(best).set_axis(data.index).rename(self._label), marks)
         if self.task == "tags":
             outputs = [[self._labels.values[self._names.index(tag)] for tag in row["tags"]] for row in outputs]
         values = [row[0] for row in outputs] if self.task == "regression" else outputs
-        if not is_frame(data):
+        if not has_index(data):
             return values
         import pandas as pd
 
         return _marked(pd.Series(values, index=data.index, name=self._label, dtype=None if values else float), marks)
 
     @overload
-    def predict_proba(self, data: PathLike, **options: Any) -> list[list[float]]: ...
+    def predict_proba(self, data: Plain, **options: Any) -> list[list[float]]: ...
     @overload
-    def predict_proba(self, data: pd.DataFrame, **options: Any) -> pd.DataFrame: ...
-    def predict_proba(self, data: PathLike | pd.DataFrame, **options: Any) -> list[list[float]] | pd.DataFrame:
-        """Each row's probabilities in the order of classes: a frame for a frame, or lists for a path."""
+    def predict_proba(self, data: pd.DataFrame | pd.Series, **options: Any) -> pd.DataFrame: ...
+    def predict_proba(self, data: Plain | pd.DataFrame | pd.Series, **options: Any) -> list[list[float]] | pd.DataFrame:
+        """Each row's probabilities in the order of classes: a frame for a frame or Series, and otherwise lists."""
         if self.task not in ("classification", "tags"):
             raise AutonetError("OPTIONS_INVALID", f"a model for {self.task} has no probabilities; call predict")
         _refuse(options, explain="explain", threshold="predict")
         rows, marks = self._outputs(data, options)
         outputs = [row["probabilities"] if self.task == "tags" else row for row in rows]
-        if not is_frame(data):
+        if not has_index(data):
             return outputs
         import pandas as pd
 
@@ -140,18 +126,18 @@ class TrainedModel:
         return _marked(pd.DataFrame(outputs, index=data.index, columns=columns, dtype=float), marks)
 
     def predict_interval(
-        self, data: PathLike | pd.DataFrame, percent: float = 90, **options: Any
+        self, data: Plain | pd.DataFrame | pd.Series, percent: float = 90, **options: Any
     ) -> list[dict[str, float]] | pd.DataFrame:
-        """A regression's value, low and high for each row: a frame for a frame, or dicts for a path."""
+        """A regression's value, low and high for each row: a frame for a frame or Series, and otherwise dicts."""
         _refuse(options, explain="explain", interval="percent")
         names = ["value", "low", "high"]
         rows, marks = self._outputs(data, {**options, "interval": percent})
         return _table(data, [{name: row[name] for name in names} for row in rows], names, marks)
 
     def explain(
-        self, data: PathLike | pd.DataFrame, label: object = None, **options: Any
+        self, data: Plain | pd.DataFrame | pd.Series, label: object = None, **options: Any
     ) -> list[dict[str, float]] | pd.DataFrame:
-        """A tree model's SHAP values by column, and last "(base)": a frame for a frame, or dicts for a path.
+        """A tree model's SHAP values by column, and last "(base)": a frame for a frame or Series, and otherwise dicts.
 
         A row adds up to the predicted value, the logarithm of a count or amount, or the logit of a class or tag.
 
@@ -174,9 +160,11 @@ class TrainedModel:
         used = self._columns()
         return _table(data, rows, [*(name for key, name in names.items() if key in used), BASE], marks)
 
-    def report(self, data: PathLike | pd.DataFrame, **options: Any) -> dict[str, Any]:
+    def report(self, data: Plain | pd.DataFrame | pd.Series, **options: Any) -> dict[str, Any]:
         """The output of predict --json, with each input's line or file name, and the score if the data has labels."""
-        return self._run([data_argument(data, "frame")], options)
+        inputs = self._inputs(data)
+        with advising(data):
+            return self._run([inputs.argument], inputs.options(options))
 
     def generate(self, prompt: str, **options: Any) -> str:
         """A chat model's answer to the prompt; with chat=False, or for another model, its continuation."""
@@ -243,6 +231,15 @@ class TrainedModel:
         table = inputs.get("table", inputs)
         return {column["column"] for use in ("numeric", "categorical") for column in table.get(use, [])}
 
+    def _inputs(self, data: object) -> Inputs:
+        """The program would refuse texts for another model too, but name a flag that the caller has not given."""
+        inputs = Inputs.of(data)
+        kind = self._config["preprocessing"].get("input", {}).get("type", "")
+        if inputs.columns and inputs.count and kind not in ("text", "text-and-table", "corpus"):
+            remedy = "the path of an image or a folder" if "image" in kind else "a frame, or a dict for each row"
+            raise AutonetError("INPUT_INVALID", f"the model does not read texts; give {remedy}")
+        return inputs
+
     def _class_index(self, label: object) -> int:
         if label in self.classes:
             return self.classes.index(label)
@@ -288,9 +285,11 @@ class TrainedModel:
         """Each input's output vector, or with tags or details its row of report; and all rows' warnings, if any."""
         if unusable := sorted({"out", "keep"} & options.keys()):
             raise AutonetError("OPTIONS_INVALID", f"{unusable[0]} does not apply to returned predictions; use report")
-        if is_frame(data) and len(data) == 0:
+        inputs = self._inputs(data)
+        if inputs.count == 0:
             return [], []
-        result = self._run([data_argument(data, "frame")], options, outputs=True)
+        with advising(data):
+            result = self._run([inputs.argument], inputs.options(options), outputs=True)
         return list(result["outputs"]), result.get("rowWarnings", [])
 
 
@@ -309,8 +308,8 @@ def _marked(result: _Result, marks: list[str]) -> _Result:
 def _table(
     data: object, rows: list[dict[str, float]], columns: list[str], marks: list[str]
 ) -> list[dict[str, float]] | pd.DataFrame:
-    """The rows as they are for a path. A frame gets these columns, and before the last one any others."""
-    if not is_frame(data):
+    """The rows as they are for data without an index. A frame gets these columns, and before the last one any others."""
+    if not has_index(data):
         return rows
     import pandas as pd
 

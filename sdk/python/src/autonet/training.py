@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING, Any, Literal, overload
 from .columns import column_key, column_name
 from .command import PathLike, as_list, find_program, run
 from .progress import Listener, listener
-from .trained import TrainedModel, data_argument, is_frame, model_changed
+from .trained import TrainedModel, model_changed
+from .values import data_argument, is_frame
 
 if TYPE_CHECKING:
     import pandas as pd
