@@ -86,9 +86,15 @@ public record PieceProof(Bytes command, Hash subject, Hash saltSeed, Bytes leave
         return part;
     }
 
+    /** With the seed of the salts and the leaves' hashes, a reader could test a guess of any row of the piece. */
+    PieceProof withoutSaltSeed() {
+        return new PieceProof(command, subject, Hash.of(new byte[Hash.SIZE]), leaves, rowSeeds);
+    }
+
     /** It has {@link #leafHash} only if input and result are that row's. */
-    public RowLeaf leaf(int row, Bytes input, Pieces.Row result) {
-        return new RowLeaf(subject, AnswerRows.salt(saltSeed, row), true, input, result);
+    public RowLeaf leaf(ProofFile.Entry row, Bytes input, Pieces.Row result) {
+        Hash salt = row.salt().orElseGet(() -> AnswerRows.salt(saltSeed, row.index()));
+        return new RowLeaf(subject, salt, true, input, result);
     }
 
     public MerkleTree tree() {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.CodedException;
+import computer.autonet.base.Hash;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.market.Pieces;
 import computer.autonet.support.UserError;
@@ -37,6 +38,7 @@ public final class ProofFile implements Closeable {
 
     static final int VERSION = 1;
     static final byte PIECE = 'P';
+    static final byte SALT = 'S';
     static final byte ANSWERED = 'A';
     static final byte FAILED = 'F';
     static final byte END = 'E';
@@ -64,8 +66,9 @@ public final class ProofFile implements Closeable {
      *
      * @param piece identifies its piece's proof in this file
      * @param index the row's in that piece
+     * @param salt the row's, if the file withholds the seed of its piece
      */
-    public record Entry(RowResult result, long piece, int index) {
+    public record Entry(RowResult result, long piece, int index, Optional<Hash> salt) {
         public boolean hasProof() {
             return piece != NO_PIECE;
         }
@@ -136,6 +139,11 @@ public final class ProofFile implements Closeable {
             field(in);
             type = in.readByte();
         }
+        Optional<Hash> salt = Optional.empty();
+        if (type == SALT) {
+            salt = Optional.of(Hash.of(bytes(in, Hash.SIZE, Hash.SIZE)));
+            type = in.readByte();
+        }
         if (type == END) {
             return Optional.empty();
         }
@@ -145,7 +153,7 @@ public final class ProofFile implements Closeable {
         Bytes output = Bytes.of(field(in));
         Optional<CodedException> error =
                 type == FAILED ? Optional.of(new UserError(text(), text(), text())) : Optional.empty();
-        return Optional.of(new Entry(new RowResult(output, error), piece, index));
+        return Optional.of(new Entry(new RowResult(output, error), piece, index, salt));
     }
 
     /** The proof of a row that has one. Nothing in it has been checked, except that it has a leaf for the row. */

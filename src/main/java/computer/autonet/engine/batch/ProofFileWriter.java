@@ -2,6 +2,7 @@ package computer.autonet.engine.batch;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.port.market.AnswerRows;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -18,11 +19,16 @@ import java.util.Set;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 
-/** Writes a {@link ProofFile}, one row at a time. It holds one number for each piece. */
+/** Writes a {@link ProofFile}, one row at a time. It holds a position and a seed for each piece. */
 public final class ProofFileWriter implements Closeable {
+    /** @param withheldSeed that of a reused piece, whose other rows belong to an earlier job */
+    private record Written(long position, Optional<Hash> withheldSeed) {}
+
+    private static final Written NO_PROOF = new Written(ProofFile.NO_PIECE, Optional.empty());
+
     private final OutputStream out;
     private final Set<Hash> subjects;
-    private final Map<ProofPlace, Long> pieces = new HashMap<>();
+    private final Map<ProofPlace, Written> pieces = new HashMap<>();
     private final ByteBuffer head = ByteBuffer.allocate(ProofFile.ROW_HEAD_BYTES);
     private long position;
     private long proved;
@@ -66,8 +72,12 @@ public final class ProofFileWriter implements Closeable {
     /** Adds the next row. With {@code storedBytes}, only that many of an answer's bytes: the result file has the others. */
     public void add(RowResult result, JobProofs proofs, int storedBytes) throws IOException {
         ProofPlace place = ProofPlace.of(Math.max(0, result.place()));
-        long piece = result.place() == RowResult.NO_PLACE ? ProofFile.NO_PIECE : piece(place, proofs);
-        if (piece != ProofFile.NO_PIECE) {
+        Written piece = result.place() == RowResult.NO_PLACE ? NO_PROOF : piece(place, proofs);
+        if (piece.withheldSeed.isPresent()) {
+            write(new byte[] {ProofFile.SALT});
+            write(AnswerRows.salt(piece.withheldSeed.get(), place.row()).toArray());
+        }
+        if (piece.position != ProofFile.NO_PIECE) {
             proved++;
         } else if (result.error().isEmpty()) {
             unproved++;
@@ -76,7 +86,7 @@ public final class ProofFileWriter implements Closeable {
         int length = result.error().isPresent() ? output.length : Math.min(storedBytes, output.length);
         write(head.clear()
                 .put(result.error().isPresent() ? ProofFile.FAILED : ProofFile.ANSWERED)
-                .putLong(piece)
+                .putLong(piece.position)
                 .putShort((short) place.row())
                 .putInt(length)
                 .array());
@@ -93,20 +103,22 @@ public final class ProofFileWriter implements Closeable {
     }
 
     /** Where the file has a piece's proof, which is written before its first row. */
-    private long piece(ProofPlace place, JobProofs proofs) throws IOException {
+    private Written piece(ProofPlace place, JobProofs proofs) throws IOException {
         var first = new ProofPlace(place.reused(), place.piece(), 0);
-        Long known = pieces.get(first);
+        Written known = pieces.get(first);
         if (known != null) {
             return known;
         }
         Optional<PieceProof> proof = proofs.at(place).filter(found -> subjects.contains(found.subject()));
-        long start = proof.isPresent() ? position + 1 : ProofFile.NO_PIECE;
+        Written written = NO_PROOF;
         if (proof.isPresent()) {
             write(new byte[] {ProofFile.PIECE});
-            write(new RecordBytes().put(proof.get().toBytes()).toArray());
+            written = new Written(position, proof.filter(any -> place.reused()).map(PieceProof::saltSeed));
+            PieceProof stored = place.reused() ? proof.get().withoutSaltSeed() : proof.get();
+            write(new RecordBytes().put(stored.toBytes()).toArray());
         }
-        pieces.put(first, start);
-        return start;
+        pieces.put(first, written);
+        return written;
     }
 
     /** The rows that have a proof. */

@@ -176,7 +176,7 @@ final class BoughtFile implements AutoCloseable {
             PieceProof proof = proofs.proof(entry);
             OptionalLong seed = proof.rowSeed(entry.index());
             RowLeaf leaf = proof.leaf(
-                    entry.index(),
+                    entry,
                     seed.isPresent() && model.function().generates()
                             ? JobReplay.withIdleSeed(input, seed.getAsLong())
                             : input,

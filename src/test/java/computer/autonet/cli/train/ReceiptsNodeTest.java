@@ -14,10 +14,12 @@ import computer.autonet.api.VerifyOptions;
 import computer.autonet.api.VerifyResult;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.codec.KnownVersions;
+import computer.autonet.engine.batch.ProofFile;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.engine.work.Town;
@@ -258,6 +260,16 @@ class ReceiptsNodeTest {
         });
     }
 
+    private static Set<Hash> saltSeeds(Path beside) throws IOException {
+        Set<Hash> seeds = new HashSet<>();
+        try (var file = new ProofFile(beside)) {
+            for (var row = file.next(); row.isPresent(); row = file.next()) {
+                seeds.add(file.proof(row.get()).saltSeed());
+            }
+        }
+        return seeds;
+    }
+
     private void record(Job job) throws IOException {
         String target = System.getProperty("autonet.record-receipts");
         if (target != null) {
@@ -454,6 +466,7 @@ class ReceiptsNodeTest {
             assertThat(requireProved(first, 2).at("/answers/0/input/seed").asInt())
                     .as("the equal row's")
                     .isOne();
+            Set<Hash> earlierSeeds = saltSeeds(beside);
 
             Files.setPosixFilePermissions(out(first), PosixFilePermissions.fromString("rw-------"));
             var grown = new Job(first.out, llama, prompts(IntStream.of(9, 4, 3, 0, 9)), greedy, "");
@@ -463,6 +476,10 @@ class ReceiptsNodeTest {
             assertThat(Files.getPosixFilePermissions(beside)).isEqualTo(Files.getPosixFilePermissions(out(first)));
             assertThat(new String(Files.readAllBytes(beside), StandardCharsets.ISO_8859_1))
                     .doesNotContain("word 9");
+            assertThat(saltSeeds(beside))
+                    .as("a seed would confirm a guess of the earlier job's other rows")
+                    .isNotEmpty()
+                    .doesNotContainAnyElementsOf(earlierSeeds);
 
             Files.move(out(first), folder.resolve("moved.csv"));
             assertThat(buy(node, first).cost()).isZero();
