@@ -43,7 +43,10 @@ public final class RowBuyer implements AutoCloseable {
     /** A model that does not batch computes one piece while the next one travels. */
     private static final int SERIAL_PIECES = 2;
 
-    private static final int MAX_UNFUNDED_ATTEMPTS = 5;
+    /** A smaller second piece would only wait at the provider, and costs as much to send as a full one. */
+private static final int MIN_PIPELINED_ROWS = 16;
+
+private static final int MAX_UNFUNDED_ATTEMPTS = 5;
     private static final long CLOSING_MILLIS = 10_000;
 
     /** The tab is too small, closed, or about to expire. */
@@ -262,7 +265,7 @@ public final class RowBuyer implements AutoCloseable {
                     MarketOffer.unitsFor(sellers.room(provider).min(budget.free()), quote.price()),
                     quote.maxPiece().isZero() ? Long.MAX_VALUE : MarketOffer.unitsFor(quote.maxPiece(), quote.price()));
             var piece = new SentPiece(quote, rows, now);
-            if (!rows.isEmpty() && budget.reserve(piece.reserved())) {
+            if (!rows.isEmpty() && !isPremature(piece) && budget.reserve(piece.reserved())) {
                 queue.remove(rows);
                 sellers.sent(piece);
                 for (WantedRow row : rows) {
@@ -277,7 +280,13 @@ public final class RowBuyer implements AutoCloseable {
         return false;
     }
 
-    private void exchange(SentPiece piece) {
+    private boolean isPremature(SentPiece piece) {
+ return piece.format().unit() != PieceFormat.Unit.TOKEN
+  && piece.rows.size() < MIN_PIPELINED_ROWS
+  && sellers.open().anyMatch(open -> !open.late && open.provider().equals(piece.provider()));
+}
+
+private void exchange(SentPiece piece) {
         RequestOutcome outcome;
         try {
             outcome = market.buy(piece.provider(), piece.quote.price(), piece.request(), piece.units(), hash -> {});

@@ -70,7 +70,8 @@ public final class ServerPurchase implements AutoCloseable {
 
     /** Finds or creates the markets, and locks the budget. Call {@link #close} afterwards, also if this fails. */
     public List<ServedModel> open(List<Wanted> wanted, ServedTexts texts) {
-        tabs.closeAbandoned();
+        DaemonThreads.start("autonet-cipher", NativeBulk::useForSealing);
+tabs.closeAbandoned();
         List<JobModel> found =
                 wanted.stream().map(each -> find(each, each.round)).toList();
         List<Prepared> prepared = new ArrayList<>();

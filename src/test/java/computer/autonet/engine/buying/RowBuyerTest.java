@@ -151,7 +151,7 @@ class RowBuyerTest {
         gate.complete(true);
 
         assertThat(calls.stream().flatMap(call -> call.join().stream())).isEqualTo(texts(32));
-        assertThat(seller.pieces).containsExactlyInAnyOrder(1, 1, 1, 30);
+        assertThat(seller.pieces).containsExactlyInAnyOrder(1, 1, 16, 15);
         assertThat(budget.free()).isEqualTo(Amount.parseTokens("0.967"));
     }
 
