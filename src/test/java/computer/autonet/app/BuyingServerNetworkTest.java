@@ -73,7 +73,7 @@ class BuyingServerNetworkTest {
                         "AUTONET_GATEWAY_PORT=" + port,
                         "XDG_CACHE_HOME=" + home.resolve("cache"),
                         "AUTONET_API_KEY=key"),
-                List.of());
+                List.of("-Xmx2g"));
     }
 
     @AfterEach

@@ -44,9 +44,9 @@ public final class RowBuyer implements AutoCloseable {
     private static final int SERIAL_PIECES = 2;
 
     /** A smaller second piece would only wait at the provider, and costs as much to send as a full one. */
-private static final int MIN_PIPELINED_ROWS = 16;
+    private static final int MIN_PIPELINED_ROWS = 16;
 
-private static final int MAX_UNFUNDED_ATTEMPTS = 5;
+    private static final int MAX_UNFUNDED_ATTEMPTS = 5;
     private static final long CLOSING_MILLIS = 10_000;
 
     /** The tab is too small, closed, or about to expire. */
@@ -281,12 +281,12 @@ private static final int MAX_UNFUNDED_ATTEMPTS = 5;
     }
 
     private boolean isPremature(SentPiece piece) {
- return piece.format().unit() != PieceFormat.Unit.TOKEN
-  && piece.rows.size() < MIN_PIPELINED_ROWS
-  && sellers.open().anyMatch(open -> !open.late && open.provider().equals(piece.provider()));
-}
+        return piece.format().unit() != PieceFormat.Unit.TOKEN
+                && piece.rows.size() < MIN_PIPELINED_ROWS
+                && sellers.open().anyMatch(open -> !open.late && open.provider().equals(piece.provider()));
+    }
 
-private void exchange(SentPiece piece) {
+    private void exchange(SentPiece piece) {
         RequestOutcome outcome;
         try {
             outcome = market.buy(piece.provider(), piece.quote.price(), piece.request(), piece.units(), hash -> {});

@@ -9,6 +9,7 @@ import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Quantization;
+import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.service.batch.BatchOrder;
 import computer.autonet.service.batch.BatchPurchase;
 import computer.autonet.service.batch.JobMarkets;
@@ -18,6 +19,7 @@ import computer.autonet.service.batch.ModelFormats;
 import computer.autonet.service.serve.BoughtEndpoints;
 import computer.autonet.service.serve.ServedModel;
 import computer.autonet.service.serve.ServedTexts;
+import computer.autonet.support.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +73,7 @@ public final class ServerPurchase implements AutoCloseable {
     /** Finds or creates the markets, and locks the budget. Call {@link #close} afterwards, also if this fails. */
     public List<ServedModel> open(List<Wanted> wanted, ServedTexts texts) {
         DaemonThreads.start("autonet-cipher", NativeBulk::useForSealing);
-tabs.closeAbandoned();
+        tabs.closeAbandoned();
         List<JobModel> found =
                 wanted.stream().map(each -> find(each, each.round)).toList();
         List<Prepared> prepared = new ArrayList<>();

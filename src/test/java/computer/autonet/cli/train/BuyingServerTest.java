@@ -18,8 +18,10 @@ import computer.autonet.engine.work.Town;
 import computer.autonet.ml.inference.MarketModelLoader;
 import computer.autonet.ml.model.bert.ByteLevelBert;
 import computer.autonet.ml.model.bert.TinyHeads;
+import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketTab;
+import computer.autonet.protocol.process.Input;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.serve.ServerUnderTest;
 import computer.autonet.service.stored.BatchClient;
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -173,7 +176,21 @@ class BuyingServerTest {
                 assertThat(error(paid.get("/receipts/" + "0".repeat(32)))).isEqualTo("404 receipt_not_found null");
             }
             assertThat(openTabs(node)).isEmpty();
+            Town.get(node.client().processes(MarketRules.KIND))
+                    .forEach(id -> requireAcknowledged(new MarketClient(node.client(), id)));
         });
+    }
+
+    private static void requireAcknowledged(MarketClient market) {
+        assertThat(LongStream.range(0, market.observe(1).nextSlot())
+                        .boxed()
+                        .map(slot -> market.entry(slot).orElseThrow().input())
+                        .flatMap(input -> input instanceof Input.Signed signed
+                                        && signed.command() instanceof MarketCommand.Acknowledge stored
+                                ? stored.requests().stream()
+                                : Stream.<Long>empty()))
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(market.state().answered().keySet());
     }
 
     private void requireProved(ServerUnderTest server, String id, Path model, int rows) throws IOException {
