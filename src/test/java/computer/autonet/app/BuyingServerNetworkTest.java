@@ -153,6 +153,22 @@ class BuyingServerNetworkTest {
         }
     }
 
+    /** A worker leaves 30 s after the last tab, as it does after ten idle minutes, and then ignores that tab. */
+    @Test
+    @Tag("faults")
+    void buy06TheNextRequestBringsBackAWorkerThatHasLeft() throws Exception {
+        LocalModels.tinyEncoder(home.resolve("base"));
+        terminal.type("autonet network start");
+        Forked server = terminal.start("autonet serve base --publish-model --budget 1 --port 0 --wait 3m");
+        String url = url(server);
+        String first = embed(url).body();
+
+        terminal.type("autonet market close " + server.text().replaceFirst("(?s).*(market:[0-9a-f]+).*", "$1"));
+        terminal.service().awaitWords("left market:", GuideTerminal.SECONDS);
+
+        assertThat(embed(url).body()).isEqualTo(first);
+    }
+
     /** The model's own template has no tools, so it gets another. */
     @Test
     @Tag("models")
@@ -169,7 +185,7 @@ class BuyingServerNetworkTest {
         ByteLevelBert.write(home.resolve("bert"), 1);
 
         terminal.type("autonet network start");
-        String url = url(terminal.start("autonet serve chat bert --budget 5 --publish-model --port 0"));
+        String url = url(terminal.start("autonet serve chat bert --truncate --budget 5 --publish-model --port 0"));
 
         List<String> printed = new ArrayList<>();
         for (String script : List.of("client.py chat bert", "tool_calls.py chat", "structured.py chat")) {
