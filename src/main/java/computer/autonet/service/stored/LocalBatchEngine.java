@@ -1,5 +1,7 @@
 package computer.autonet.service.stored;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Tables;
 import computer.autonet.port.market.MarketModel;
@@ -18,6 +20,9 @@ public final class LocalBatchEngine implements BatchEngine {
     /** The store bounds the kept answers, so their own limit only has to be out of the way. */
     private static final int CACHE_GIBIBYTES = 1 << 16;
 
+    /** Describing an encoder hashes its weights, which takes longer than a small batch. */
+    private final Map<LoadedFunction, LoadedFunction.Description> descriptions = new ConcurrentHashMap<>();
+
     @Override
     public boolean buys() {
         return false;
@@ -31,7 +36,7 @@ public final class LocalBatchEngine implements BatchEngine {
     @Override
     public void run(Run run) {
         LoadedFunction function = Tables.at(run.model().functions(), run.endpoint());
-        LoadedFunction.Description described = function.description().get();
+        LoadedFunction.Description described = descriptions.computeIfAbsent(function, known -> known.description().get());
         var model = new JobModel(
                 described.manifest(),
                 described.id(),

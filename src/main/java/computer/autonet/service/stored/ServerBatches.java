@@ -1,5 +1,6 @@
 package computer.autonet.service.stored;
 
+import org.apache.pekko.stream.javadsl.FileIO;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -49,6 +50,7 @@ public final class ServerBatches implements StoredRoutes {
     private static final Pattern RECEIPT = Pattern.compile("/v1/receipts/[a-z_]+[-_]([0-9a-f]{32})_(\\d+)");
 
     private static final int DISK_THREADS = 4;
+    private static final int PART_BYTES = 256 << 10;
     private static final int MAX_BODY_BYTES = 64 << 10;
     private static final Duration BODY_TIMEOUT = Duration.ofMinutes(1);
 
@@ -161,12 +163,7 @@ public final class ServerBatches implements StoredRoutes {
         return switch (route) {
             case "GET files" -> (own, body) -> listFiles(own.store, query);
             case "GET files/ID" -> (own, body) -> json(own.store.file(id).toJson());
-            case "GET files/ID/content" ->
-                (own, body) -> HttpResponse.create()
-                        .addHeader(RawHeader.create("X-Content-Type-Options", "nosniff"))
-                        .withEntity(HttpEntities.create(
-                                ContentTypes.APPLICATION_OCTET_STREAM,
-                                own.store.path(own.store.file(id).id())));
+            case "GET files/ID/content" -> (own, body) -> content(own.store, own.store.file(id));
             case "DELETE files/ID" ->
                 (own, body) -> {
                     own.store.deleteFile(id);
@@ -219,6 +216,16 @@ public final class ServerBatches implements StoredRoutes {
 
     private static HttpResponse json(JsonNode body) {
         return HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, body.toString());
+    }
+
+    private static HttpResponse content(ServerStore store, StoredFile file) {
+        var type = ContentTypes.APPLICATION_OCTET_STREAM;
+        return HttpResponse.create()
+                .addHeader(RawHeader.create("X-Content-Type-Options", "nosniff"))
+                .withEntity(
+                        file.bytes() == 0
+                                ? HttpEntities.create(type, ByteString.emptyByteString())
+                                : HttpEntities.create(type, file.bytes(), FileIO.fromPath(store.path(file.id()), PART_BYTES)));
     }
 
     private static HttpResponse changed(Opened own, StoredBatch batch) {

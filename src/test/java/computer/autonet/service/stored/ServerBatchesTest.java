@@ -319,9 +319,10 @@ class ServerBatchesTest {
         maxBytes = 100_000;
         BatchClient api = start("bert");
         assertThat(store()).doesNotExist();
-        List<String> ids = Stream.of("a", "b\r\n--edg", "c").map(api::upload).toList();
+        List<String> ids = Stream.of("", "b\r\n--edg", "c").map(api::upload).toList();
         assertThat(api.send("GET", "/files/" + ids.get(1) + "/content", "").body())
                 .isEqualTo("b\r\n--edg");
+        assertThat(api.send("GET", "/files/" + ids.get(0) + "/content", "").body()).isEmpty();
         assertThat(api.get("/files?limit=2").findValuesAsText("id")).containsExactly(ids.get(2), ids.get(1));
         BatchClient.ok(api.send("DELETE", "/files/" + ids.get(1), ""));
         assertThat(api.get("/files?order=asc&after=" + ids.get(1)).findValuesAsText("id"))
