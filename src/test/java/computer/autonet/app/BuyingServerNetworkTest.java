@@ -199,20 +199,33 @@ class BuyingServerNetworkTest {
         assertThat(printed.get(2)).contains("{\"name\":", "\"home\":{");
     }
 
-    @Test
-    @Tag("models")
-    void theClientsOfOpenAiLangChainAndCohereBuyBatchesVectorsAndRankings() throws Exception {
+    /** What a script prints. The network's one worker serves at most two models. */
+    private String runClient(String script, String first, String second) throws Exception {
         Path python = Path.of(System.getProperty("user.home"), ".cache/autonet/openai/bin/python");
         assumeTrue(Files.exists(python), "left out: run src/test/openai/install");
-        Path chat = TinyLlama.write(home.resolve("chat"));
+        terminal.type("autonet network start");
+        String url =
+                url(terminal.start("autonet serve " + first + " " + second + " --budget 5 --publish-model --port 0"));
+        return Subprocess.output(List.of(python.toString(), "src/test/openai/" + script, url, "key", first, second));
+    }
+
+    @Test
+    @Tag("models")
+    void langChainAndCohereBuyVectorsAndRankings() throws Exception {
         ByteLevelBert.write(home.resolve("bert"), 1);
         TinyHeads.reranker(home.resolve("ranker"));
 
-        terminal.type("autonet network start");
-        String url = url(terminal.start("autonet serve chat bert ranker --budget 5 --publish-model --port 0"));
+        assertThat(runClient("other_clients.py", "bert", "ranker")).contains("autonet_receipt");
+    }
 
-        String printed = Subprocess.output(
-                List.of(python.toString(), "src/test/openai/batches.py", url, "key", "chat", "bert", "ranker"));
+    @Test
+    @Tag("models")
+    void wholeBatchesOfTheOpenAiPackageAreBoughtWithReceipts() throws Exception {
+        Path chat = TinyLlama.write(home.resolve("chat"));
+        ByteLevelBert.write(home.resolve("bert"), 1);
+
+        String printed = runClient("batches.py", "chat", "bert");
+
         Path receipt = Files.writeString(
                 home.resolve("receipt.json"),
                 RowReceipt.tree(printed.substring(printed.indexOf("{\"text\"")))

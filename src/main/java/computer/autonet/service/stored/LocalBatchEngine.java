@@ -1,7 +1,5 @@
 package computer.autonet.service.stored;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Tables;
 import computer.autonet.port.market.MarketModel;
@@ -10,8 +8,10 @@ import computer.autonet.service.batch.FileInference;
 import computer.autonet.service.batch.JobModel;
 import computer.autonet.service.serve.LoadedFunction;
 import computer.autonet.service.serve.ServedModel;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 
@@ -36,7 +36,8 @@ public final class LocalBatchEngine implements BatchEngine {
     @Override
     public void run(Run run) {
         LoadedFunction function = Tables.at(run.model().functions(), run.endpoint());
-        LoadedFunction.Description described = descriptions.computeIfAbsent(function, known -> known.description().get());
+        LoadedFunction.Description described = descriptions.computeIfAbsent(
+                function, known -> known.description().get());
         var model = new JobModel(
                 described.manifest(),
                 described.id(),

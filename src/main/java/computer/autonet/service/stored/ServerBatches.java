@@ -1,6 +1,5 @@
 package computer.autonet.service.stored;
 
-import org.apache.pekko.stream.javadsl.FileIO;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -37,6 +36,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.Query;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.stream.Materializer;
+import org.apache.pekko.stream.javadsl.FileIO;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -225,7 +225,8 @@ public final class ServerBatches implements StoredRoutes {
                 .withEntity(
                         file.bytes() == 0
                                 ? HttpEntities.create(type, ByteString.emptyByteString())
-                                : HttpEntities.create(type, file.bytes(), FileIO.fromPath(store.path(file.id()), PART_BYTES)));
+                                : HttpEntities.create(
+                                        type, file.bytes(), FileIO.fromPath(store.path(file.id()), PART_BYTES)));
     }
 
     private static HttpResponse changed(Opened own, StoredBatch batch) {

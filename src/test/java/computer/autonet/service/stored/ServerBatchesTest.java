@@ -322,7 +322,8 @@ class ServerBatchesTest {
         List<String> ids = Stream.of("", "b\r\n--edg", "c").map(api::upload).toList();
         assertThat(api.send("GET", "/files/" + ids.get(1) + "/content", "").body())
                 .isEqualTo("b\r\n--edg");
-        assertThat(api.send("GET", "/files/" + ids.get(0) + "/content", "").body()).isEmpty();
+        assertThat(api.send("GET", "/files/" + ids.get(0) + "/content", "").body())
+                .isEmpty();
         assertThat(api.get("/files?limit=2").findValuesAsText("id")).containsExactly(ids.get(2), ids.get(1));
         BatchClient.ok(api.send("DELETE", "/files/" + ids.get(1), ""));
         assertThat(api.get("/files?order=asc&after=" + ids.get(1)).findValuesAsText("id"))
