@@ -2,6 +2,7 @@ package computer.autonet.engine.batch;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
 import computer.autonet.support.UserError;
 import java.util.Optional;
 
@@ -31,4 +32,12 @@ public interface JobSupervisor {
 
     /** This run's cost so far, with all that it has locked and not got back. */
     default void committed(Amount total) {}
+
+    /** The job has banned this provider. It is told again at each step. */
+    default void foundFalse(Hash provider) {}
+
+    /** Whether a provider must get no further piece, because of a false answer elsewhere. */
+    default boolean isFalse(Hash provider) {
+        return false;
+    }
 }

@@ -100,6 +100,7 @@ public final class PieceBuyer {
             accept(first);
             activeMillis = now();
             while (true) {
+                journal.banned().forEach(supervisor::foundFalse);
                 if (audit.isIdle() && audit.failedRow().isPresent()) {
                     throw audit.failedRow().get();
                 }
@@ -203,7 +204,9 @@ public final class PieceBuyer {
         quotes = current;
         quoting = false;
         quotedMillis = now();
-        scheduler.quote(current.providers());
+        scheduler.quote(current.providers().stream()
+                .filter(quote -> !supervisor.isFalse(quote.provider()))
+                .toList());
         audit.checks().quote(current.providers());
         status.showConvicted(current.providers());
     }

@@ -17,5 +17,8 @@ public interface BuyerHost {
     /** This provider has given a false or unreadable answer. */
     void foundFalse(Hash provider);
 
+    /** Whether the server has had a false answer from this provider, at any market or in a batch. It does not block. */
+    boolean isFalse(Hash provider);
+
     void report(String line);
 }

@@ -93,7 +93,7 @@ public final class RowBuyer implements AutoCloseable {
         this.host = host;
         this.timer = timer;
         this.patienceMillis = patienceMillis;
-        sellers = new SellerBook(policy, market.terms().answerMillis());
+        sellers = new SellerBook(policy, market.terms().answerMillis(), host::isFalse);
         audit = new RunningAudit(market, computer, policy, host, timer, this::ban);
     }
 

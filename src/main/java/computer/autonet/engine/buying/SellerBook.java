@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,9 +42,11 @@ final class SellerBook {
     private final double maxExpectedMillis;
     private final Map<Hash, Seller> sellers = new HashMap<>();
     private final Set<Hash> banned = new HashSet<>();
+    private final Predicate<Hash> bannedElsewhere;
     private List<ProviderQuote> quotes = List.of();
 
-    SellerBook(BatchPolicy policy, long answerMillis) {
+    SellerBook(BatchPolicy policy, long answerMillis, Predicate<Hash> bannedElsewhere) {
+        this.bannedElsewhere = bannedElsewhere;
         this.policy = policy;
         this.maxExpectedMillis = answerMillis / 4.0;
     }
@@ -64,7 +67,7 @@ final class SellerBook {
     /** The providers within the price limit, best first. A suspect's price does not keep the others out. */
     List<ProviderQuote> usable(long now) {
         List<ProviderQuote> ranked = quotes.stream()
-                .filter(quote -> !banned.contains(quote.provider()))
+                .filter(quote -> !isBanned(quote.provider()))
                 .sorted(Comparator.comparing((ProviderQuote quote) -> isSuspect(quote.provider(), now))
                         .thenComparing(ProviderQuote::price)
                         .thenComparing(quote -> openPieces(quote.provider())))
@@ -77,7 +80,7 @@ final class SellerBook {
     /** The lowest price of a provider that is not banned, whatever the limit. */
     Optional<Amount> lowestPrice() {
         return quotes.stream()
-                .filter(quote -> !banned.contains(quote.provider()))
+                .filter(quote -> !isBanned(quote.provider()))
                 .map(ProviderQuote::price)
                 .min(Comparator.naturalOrder());
     }
@@ -146,6 +149,6 @@ final class SellerBook {
     }
 
     boolean isBanned(Hash provider) {
-        return banned.contains(provider);
+        return banned.contains(provider) || bannedElsewhere.test(provider);
     }
 }

@@ -150,7 +150,12 @@ final class BoughtModel implements RowSeller, BuyerHost, AutoCloseable {
 
     @Override
     public void foundFalse(Hash provider) {
-        server.purchase().markFalse(provider);
+        server.foundFalse(provider);
+    }
+
+    @Override
+    public boolean isFalse(Hash provider) {
+        return server.isFalse(provider);
     }
 
     @Override

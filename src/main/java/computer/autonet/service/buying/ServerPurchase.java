@@ -1,6 +1,7 @@
 package computer.autonet.service.buying;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
 import computer.autonet.base.Tables;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.batch.RowComputer;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 
@@ -56,6 +58,7 @@ public final class ServerPurchase implements AutoCloseable {
     private final SpendingLimit budget;
     private final ServerTabs tabs;
     private final Map<String, BoughtModel> models = new ConcurrentHashMap<>();
+    private final Set<Hash> banned = ConcurrentHashMap.newKeySet();
 
     /**
      * @param purchase whose order has a budget
@@ -168,6 +171,17 @@ public final class ServerPurchase implements AutoCloseable {
     /** Returns what a job has not spent. The tabs get it when they need it. */
     public void repay(Amount unspent) {
         budget.giveBack(unspent);
+    }
+
+    /** BUY-05: bans a provider from all of this server's markets and batches. */
+    public void foundFalse(Hash provider) {
+        if (banned.add(provider)) {
+            purchase.markFalse(provider);
+        }
+    }
+
+    public boolean isFalse(Hash provider) {
+        return banned.contains(provider);
     }
 
     SpendingLimit budget() {

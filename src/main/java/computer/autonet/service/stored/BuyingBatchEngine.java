@@ -1,6 +1,7 @@
 package computer.autonet.service.stored;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
 import computer.autonet.client.RefusedException;
 import computer.autonet.engine.batch.JobSupervisor;
 import computer.autonet.engine.batch.RowSpool;
@@ -33,7 +34,7 @@ public record BuyingBatchEngine(ServerPurchase server) implements BatchEngine {
         boolean all = false;
         while (true) {
             Amount lent = server.lend(all ? server.left() : server.left().share(1, 2));
-            var loan = new Loan(run.supervisor());
+            var loan = new Loan(server, run.supervisor());
             try {
                 buy(run, lent, loan);
                 return;
@@ -75,12 +76,14 @@ public record BuyingBatchEngine(ServerPurchase server) implements BatchEngine {
                 });
     }
 
-    /** Learns how much of the loan is gone. */
+    /** Learns how much of the loan is gone, and shares the bans of the job and the server. */
     private static final class Loan implements JobSupervisor {
+        private final ServerPurchase server;
         private final JobSupervisor batch;
         private Amount committed = Amount.ZERO;
 
-        Loan(JobSupervisor batch) {
+        Loan(ServerPurchase server, JobSupervisor batch) {
+            this.server = server;
             this.batch = batch;
         }
 
@@ -102,6 +105,16 @@ public record BuyingBatchEngine(ServerPurchase server) implements BatchEngine {
         @Override
         public void committed(Amount total) {
             committed = total;
+        }
+
+        @Override
+        public void foundFalse(Hash provider) {
+            server.foundFalse(provider);
+        }
+
+        @Override
+        public boolean isFalse(Hash provider) {
+            return server.isFalse(provider);
         }
     }
 }

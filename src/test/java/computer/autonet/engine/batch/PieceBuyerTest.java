@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +95,7 @@ class PieceBuyerTest {
     private PieceFormat format = format(2, PieceFormat.Unit.ROW);
     private MarketModel checker = ECHO;
     private LongSupplier clock = () -> 0;
+    private JobSupervisor supervisor = JobSupervisor.NONE;
     private int rowUnits = 1;
     private long seed = 1;
     private boolean keepGoing;
@@ -252,11 +254,12 @@ class PieceBuyerTest {
                     keepGoing,
                     10_000,
                     0);
-            new PieceBuyer(
-                            new PieceBuyer.Job(rows, format, local, journal, policy, clock, said::add),
-                            market,
-                            new Random(seed++))
-                    .run(() -> {});
+            var buyer = new PieceBuyer(
+                    new PieceBuyer.Job(rows, format, local, journal, policy, clock, said::add),
+                    market,
+                    new Random(seed++));
+            buyer.supervise(supervisor);
+            buyer.run(() -> {});
             List<String> outputs = new ArrayList<>();
             journal.results()
                     .forEachRemaining(result -> outputs.add(result.error()
@@ -280,6 +283,28 @@ class PieceBuyerTest {
         providers.put(SECOND, ECHO);
         assertThat(buy(numbers(800), AMPLE)).isEqualTo(numbers(800));
         assertThat(market.paid - wasted).isEqualTo(800);
+    }
+
+    @Test
+    void buy05AJobAvoidsItsSupervisorsFalseProvidersAndTellsItItsOwn() throws IOException {
+        Set<Hash> known = new HashSet<>(Set.of(FIRST));
+        supervisor = new JobSupervisor() {
+            @Override
+            public void foundFalse(Hash provider) {
+                known.add(provider);
+            }
+
+            @Override
+            public boolean isFalse(Hash provider) {
+                return known.contains(provider);
+            }
+        };
+        assertThatThrownBy(() -> buy(numbers(2), AMPLE)).hasMessageStartingWith("NO_PROVIDER");
+        assertThat(market.paid).isZero();
+
+        providers.put(SECOND, LIE);
+        assertThatThrownBy(() -> buy(numbers(2), AMPLE)).hasMessageContaining("ANSWER_FALSE");
+        assertThat(known).containsExactlyInAnyOrder(FIRST, SECOND);
     }
 
     @Test

@@ -194,6 +194,17 @@ class RowBuyerTest {
     }
 
     @Test
+    void buy05AProviderThatWasFoundFalseElsewhereGetsNothingMore() {
+        Seller cheapest = seller();
+        seller();
+        buy(texts(1));
+        events.add("false " + cheapest.address);
+
+        assertThat(buy(texts(3))).isEqualTo(texts(3));
+        assertThat(cheapest.pieces).hasSize(1);
+    }
+
+    @Test
     void buy05NeitherAFalseErrorNorAnOverchargeReachesTheCaller() {
         seller().change = row -> Pieces.Row.error("INPUT_INVALID");
         seller().extraUnits = 1;
@@ -319,6 +330,11 @@ class RowBuyerTest {
         @Override
         public void foundFalse(Hash provider) {
             events.add("false " + provider);
+        }
+
+        @Override
+        public boolean isFalse(Hash provider) {
+            return events.contains("false " + provider);
         }
 
         @Override
