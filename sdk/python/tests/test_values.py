@@ -72,6 +72,12 @@ class Values(InFolder):
         self.assertIn(llama.predict(["a"], choices=["x", "y"])[0], ["x", "y"])
         schema = {"properties": {"fine": {"type": "boolean"}}, "required": ["fine"]}
         self.assertEqual(list(llama.predict(["a"], schema=schema, max_tokens=60)[0]), ["fine"])
+        fields = {"warning": "w", "error": "e", "line": "l", "finish": "f"}
+        taken = {"properties": {name: {"const": text} for name, text in fields.items()}, "required": list(fields)}
+        Path("schema.json").write_text(json.dumps(taken))
+        for given in (taken, json.dumps(taken), "schema.json"):
+            answered = llama.predict(pd.Series(["a"]), schema=given, max_tokens=150)
+            self.assertEqual((answered.tolist(), answered.attrs), ([fields], {}))
         self.assertEqual([text is None for text in llama.predict(["", "a"], keep_going=True)], [True, False])
         self.refusal("OPTIONS_INVALID", llama.generate, "a", choices=["x", "y"])
 

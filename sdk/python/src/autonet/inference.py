@@ -138,7 +138,7 @@ class Job:
     def values(self) -> list[Any] | pd.Series:
         """Each input's answer: a Series for a Series or frame, and otherwise a list."""
         rows, _ = self.rows(None)
-        values = results.answers(rows, self.options.get("schema") is not None)
+        values = results.answers(rows, self.options.get("schema"))
         if not has_index(self.data):
             return values
         import pandas as pd

@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Mapping
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from .command import PathLike
 from .values import has_index
 
 if TYPE_CHECKING:
@@ -14,7 +17,6 @@ Row = dict[str, Any]
 
 # The columns that can hold a model's answer. A passage has its own text, and its answer is then answer_text.
 ANSWERS = ("embedding", "class", "tags", "score", "entities", "choice", "answer_text", "text")
-NOT_FIELDS = ("input", "line", "finish", "prompt_tokens", "completion_tokens", "warning", "error", "kept")
 
 
 def read_rows(path: str) -> list[Row]:
@@ -22,13 +24,27 @@ def read_rows(path: str) -> list[Row]:
         return [json.loads(line) for line in file]
 
 
-def answers(rows: list[Row], fields: bool) -> list[Any]:
-    """Each row's answer, or with fields a dict of them; None for a row that failed."""
-    return [None if "error" in row else _fields(row) if fields else _answer(row) for row in rows]
+def answers(rows: list[Row], schema: Mapping[str, Any] | PathLike | None) -> list[Any]:
+    """Each row's answer, or with a schema a dict of its fields; None for a row that failed."""
+    names = _field_names(schema) if rows and schema is not None else []
+    return [None if "error" in row else _fields(row, names) if names else _answer(row) for row in rows]
 
 
-def _fields(row: Row) -> Row:
-    return {name: cell for name, cell in row.items() if name not in NOT_FIELDS}
+def _field_names(schema: Mapping[str, Any] | PathLike) -> list[str]:
+    """In the order of their columns. The program has accepted the schema."""
+    if isinstance(schema, Mapping):
+        tree = schema
+    elif isinstance(schema, str) and schema.lstrip().startswith("{"):
+        tree = json.loads(schema)
+    else:
+        tree = json.loads(Path(schema).expanduser().read_bytes())
+    return list(dict.fromkeys([*tree["properties"], *tree.get("required", [])]))
+
+
+def _fields(row: Row, names: list[str]) -> Row:
+    """They stand just before finish. A column has another name than its field if that name was taken."""
+    end = list(row).index("finish")
+    return dict(zip(names, list(row.values())[end - len(names) : end], strict=True))
 
 
 def _answer(row: Row) -> Any:
@@ -38,8 +54,15 @@ def _answer(row: Row) -> Any:
 
 def problems(rows: list[Row]) -> list[str]:
     """Each row's error or warning; empty if no row has one."""
-    marks = [row.get("error") or row.get("warning") or "" for row in rows]
+    marks = [row.get("error") or _warning(row) for row in rows]
     return marks if any(marks) else []
+
+
+def _warning(row: Row) -> str:
+    """Before finish, that name belongs to a schema's field."""
+    names = list(row)
+    after = names[names.index("finish") :] if "finish" in row else names
+    return str(row["warning"]) if "warning" in after else ""
 
 
 def row_index(rows: list[Row], data: object, split: bool) -> pd.Index:
