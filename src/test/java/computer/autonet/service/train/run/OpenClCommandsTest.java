@@ -30,7 +30,7 @@ class OpenClCommandsTest {
     private static final int WIDE = 16_384;
     /** Leaves out the plain exception class, which the JVM loads to verify a catch clause. */
     private static final Pattern OPENCL_CODE =
-            Pattern.compile("ml[.]device[.](?!DeviceException)\\w+|libOpenCL|libcuda|libjsig");
+            Pattern.compile("ml[.]device[.](?!DeviceException)\\w+|libOpenCL|libcuda[.]so|libjsig");
 
     @TempDir
     Path folder;
