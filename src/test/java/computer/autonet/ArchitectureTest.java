@@ -764,7 +764,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyCommandsWithAnEngineAdmitADevice = noClasses()
             .that()
-            .haveNameNotMatching(".*[.](ModelLoader|EngineOption|WorkerEngine|TrainingRun|SharedModel|InferCall)")
+            .haveNameNotMatching(
+                    ".*[.](ModelLoader|EngineOption|WorkerEngine|TrainingRun|SharedModel|JobModel|ServeCommand|MarketServeCommand)")
             .should()
             .callMethodWhere(DescribedPredicate.describe(
                     "admits a device",
@@ -1000,6 +1001,7 @@ class ArchitectureTest {
                     "AgreementTerms.GIBIBYTE_DAY",
                     "CommitteeState$Member.NEVER",
                     "FineLimit.ALL",
+                    "MarketCommand$ChallengeAnswer.WHOLE",
                     "DeploymentRules.MAX_LIFE_MILLIS",
                     "ApprovedTerms.MAX_MILLIS",
                     "ApprovedTerms.MIN_MILLIS",

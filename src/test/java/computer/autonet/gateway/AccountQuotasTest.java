@@ -8,8 +8,8 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.port.storage.DiskReserve;
 import computer.autonet.port.storage.Quotas;
+import computer.autonet.port.storage.UploadReserve;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Zones;
@@ -96,7 +96,7 @@ class AccountQuotasTest {
 
     @Test
     void blob21AFillingDiskRefusesPayloadsFirstAndARefusalUsesNoQuota() {
-        Quotas guarded = new DiskReserve(() -> freeBytes, 8_000).before(quotas);
+        Quotas guarded = new UploadReserve(() -> freeBytes, 8_000).before(quotas);
         freeBytes = 7_999;
         assertThatThrownBy(guarded.takeTemporary(claim(1, 1_000)).toCompletableFuture()::join)
                 .hasMessageContaining("DISK_FULL: the node's disk is nearly full");

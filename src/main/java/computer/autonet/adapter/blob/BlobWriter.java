@@ -6,7 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.port.BlobException;
-import computer.autonet.port.storage.DiskReserve;
+import computer.autonet.port.storage.UploadReserve;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -24,7 +24,7 @@ final class BlobWriter implements AutoCloseable {
     private static final long MEASURE_BYTES = 1 << 20;
 
     private final BlobFiles files;
-    private final DiskReserve reserve;
+    private final UploadReserve reserve;
     private final long maxBytes;
     private final MessageDigest sha = Hash.sha256();
     private final Path temporary;
@@ -32,7 +32,7 @@ final class BlobWriter implements AutoCloseable {
     private long written;
     private long measuredAt = -MEASURE_BYTES;
 
-    BlobWriter(BlobFiles files, long maxBytes, DiskReserve reserve) throws IOException {
+    BlobWriter(BlobFiles files, long maxBytes, UploadReserve reserve) throws IOException {
         this.reserve = reserve;
         this.files = files;
         this.maxBytes = maxBytes;

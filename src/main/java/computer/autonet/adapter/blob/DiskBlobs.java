@@ -10,7 +10,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.Blobs;
 import computer.autonet.port.file.IoFailure;
-import computer.autonet.port.storage.DiskReserve;
+import computer.autonet.port.storage.UploadReserve;
 import computer.autonet.support.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,10 +45,10 @@ public final class DiskBlobs implements Blobs, AutoCloseable {
 
     private final BlobFiles files;
     private final long maxBytes;
-    private final DiskReserve reserve;
+    private final UploadReserve reserve;
     private final ThreadPoolExecutor disk;
 
-    private DiskBlobs(BlobFiles files, long maxBytes, int threads, DiskReserve reserve) {
+    private DiskBlobs(BlobFiles files, long maxBytes, int threads, UploadReserve reserve) {
         this.reserve = reserve;
         this.files = files;
         this.maxBytes = maxBytes;
@@ -69,11 +69,11 @@ public final class DiskBlobs implements Blobs, AutoCloseable {
      * @param threads how many requests use the disk at once
      */
     public static DiskBlobs open(Path directory, long maxBytes, int threads) throws IOException {
-        return open(directory, maxBytes, threads, DiskReserve.NONE);
+        return open(directory, maxBytes, threads, UploadReserve.NONE);
     }
 
     /** The same for a store that leaves a reserve on its disk (BLOB-21). */
-    public static DiskBlobs open(Path directory, long maxBytes, int threads, DiskReserve reserve) throws IOException {
+    public static DiskBlobs open(Path directory, long maxBytes, int threads, UploadReserve reserve) throws IOException {
         return new DiskBlobs(BlobFiles.open(directory), maxBytes, threads, reserve);
     }
 

@@ -4,7 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.client.Risk;
 import computer.autonet.protocol.earnings.Reason;
-import computer.autonet.service.work.AccountPostings;
+import computer.autonet.terminal.AccountPostings;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.output.Report;
 import java.util.ArrayList;

@@ -75,11 +75,6 @@ public final class LocalPieces implements AutoCloseable {
     }
 
     /** The results of all rows. The next piece is always under way, so that a batch never drains. Each goes to the cache at once. */
-    public Iterator<RowResult> results(int pieceRows, AnswerCache cache) {
-        return results(pieceRows, cache, JobSupervisor.NONE);
-    }
-
-    /** The same for a job that may be stopped. */
     public Iterator<RowResult> results(int pieceRows, AnswerCache cache, JobSupervisor supervisor) {
         Deque<CompletableFuture<MarketModel.Output>> running = new ArrayDeque<>();
         UnaryOperator<RowRange> cut = rest -> rows.fit(rest.first(pieceRows), Long.MAX_VALUE, format.sizes());

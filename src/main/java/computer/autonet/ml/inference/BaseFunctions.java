@@ -22,7 +22,6 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
-import computer.autonet.protocol.market.ModelName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
@@ -71,18 +70,17 @@ public final class BaseFunctions {
                     "name a Hugging Face model, or its folder");
         }
         var hub = new ModelHub(System.getenv(), progress);
-        LocalFunction read = read(nameOrFolder, quantization, use, hub, progress);
-        return new LocalFunction(read.function(), read.blobs(), name(nameOrFolder, hub));
+        return named(read(nameOrFolder, quantization, use, hub, progress), nameOrFolder, hub);
     }
 
-    private static Optional<ModelName> name(String nameOrFolder, ModelHub hub) {
+    private static LocalFunction named(LocalFunction read, String nameOrFolder, ModelHub hub) {
         Optional<HubName> parsed = HubName.parse(nameOrFolder).filter(any -> !PathNames.isFolder(nameOrFolder));
         try {
             Optional<String> commit =
                     parsed.isEmpty() ? Optional.empty() : hub.cachedCommit(nameOrFolder, folder -> true);
-            return parsed.map(name -> new ModelName(
+            return parsed.map(name -> read.named(
                             name.repository(), commit.or(name::revision).orElse("")))
-                    .filter(ModelName::isWellFormed);
+                    .orElse(read);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

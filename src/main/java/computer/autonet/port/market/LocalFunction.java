@@ -17,6 +17,14 @@ public record LocalFunction(MarketFunction function, BlobSource blobs, Optional<
         this(function, blobs, Optional.empty());
     }
 
+    /** With its name on the Hub, unless a market could not show that. */
+    public LocalFunction named(String repository, String revision) {
+        return new LocalFunction(
+                function,
+                blobs,
+                Optional.of(new ModelName(repository, revision)).filter(ModelName::isWellFormed));
+    }
+
     /** A program with a gas limit for each row. */
     public static LocalFunction of(EnvironmentProgram program, int gas) {
         return new LocalFunction(

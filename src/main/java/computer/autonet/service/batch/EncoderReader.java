@@ -1,10 +1,10 @@
 package computer.autonet.service.batch;
 
+import computer.autonet.base.Passage;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.dataset.EncoderInputs;
 import computer.autonet.ml.data.dataset.PassageInputs;
 import computer.autonet.ml.data.dataset.TextInputs;
-import computer.autonet.ml.data.document.Passage;
 import computer.autonet.ml.data.text.InputTokenizer;
 import computer.autonet.port.market.TokenRows;
 import computer.autonet.port.training.DataFileException;

@@ -2,12 +2,12 @@ package computer.autonet.service.batch;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.CodedException;
+import computer.autonet.base.Passage;
 import computer.autonet.engine.batch.BatchRow;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.Cancellation;
-import computer.autonet.ml.data.document.Passage;
 import computer.autonet.service.predict.Predictor;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -43,10 +43,6 @@ final class InputLines implements AutoCloseable {
 
         Line(String origin, String truth, Map<String, String> kept, int rows, String error) {
             this(origin, truth, kept, rows, error, "");
-        }
-
-        Line withWarning(String text) {
-            return new Line(origin, truth, kept, rows, error, text, passage);
         }
 
         Line withPassage(Optional<Passage> part) {

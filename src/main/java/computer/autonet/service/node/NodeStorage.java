@@ -26,10 +26,10 @@ import computer.autonet.peer.storage.PeerStorage;
 import computer.autonet.port.Accounts;
 import computer.autonet.port.Blobs;
 import computer.autonet.port.storage.BlobAccess;
-import computer.autonet.port.storage.DiskReserve;
 import computer.autonet.port.storage.Quotas;
 import computer.autonet.port.storage.ShardFiles;
 import computer.autonet.port.storage.Storage;
+import computer.autonet.port.storage.UploadReserve;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.support.UserError;
@@ -95,8 +95,8 @@ final class NodeStorage implements AutoCloseable {
         return new NodeStorage(config, data, key, system, own, shardFolder(data));
     }
 
-    private static DiskReserve reserve(Config config, Path folder) {
-        return DiskReserve.of(folder, config.getBytes("autonet.blobs.reserve"));
+    private static UploadReserve reserve(Config config, Path folder) {
+        return UploadReserve.of(folder, config.getBytes("autonet.blobs.reserve"));
     }
 
     private static ShardFolder shardFolder(Path data) throws IOException {
@@ -118,10 +118,10 @@ final class NodeStorage implements AutoCloseable {
     }
 
     static DiskBlobs disk(Config config, Path data, long maxBytes) throws IOException {
-        return disk(config, data, maxBytes, DiskReserve.NONE);
+        return disk(config, data, maxBytes, UploadReserve.NONE);
     }
 
-    private static DiskBlobs disk(Config config, Path data, long maxBytes, DiskReserve reserve) throws IOException {
+    private static DiskBlobs disk(Config config, Path data, long maxBytes, UploadReserve reserve) throws IOException {
         return DiskBlobs.open(data.resolve("blobs"), maxBytes, config.getInt("autonet.blobs.threads"), reserve);
     }
 

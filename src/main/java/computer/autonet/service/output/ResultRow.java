@@ -1,6 +1,6 @@
 package computer.autonet.service.output;
 
-import computer.autonet.ml.data.document.Passage;
+import computer.autonet.base.Passage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

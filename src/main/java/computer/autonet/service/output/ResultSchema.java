@@ -1,6 +1,6 @@
 package computer.autonet.service.output;
 
-import computer.autonet.ml.data.document.Passage;
+import computer.autonet.base.Passage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.CodedException;
@@ -20,7 +21,6 @@ import computer.autonet.service.batch.JobRecord;
 import computer.autonet.service.batch.JobReplay;
 import computer.autonet.service.output.ResultFormat;
 import computer.autonet.service.proof.ReceiptModel;
-import computer.autonet.support.JsonMappers;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import java.io.IOException;
@@ -143,9 +143,9 @@ final class BoughtFile implements AutoCloseable {
         try {
             return job.has(FileReceipts.TRAINING)
                     ? Objects.requireNonNullElse(
-                            JsonMappers.JSON
-                                    .copy()
-                                    .setDefaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
+                            JsonMapper.builder()
+                                    .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
+                                    .build()
                                     .treeToValue(job.get(FileReceipts.TRAINING), TrainingColumns.class),
                             TrainingColumns.UNKNOWN)
                     : TrainingColumns.UNKNOWN;

@@ -14,6 +14,7 @@ import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Lock;
 import computer.autonet.protocol.earnings.Reason;
 import computer.autonet.support.Plural;
+import computer.autonet.terminal.AccountPostings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;

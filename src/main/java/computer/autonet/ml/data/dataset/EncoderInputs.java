@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.base.Passage;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
-import computer.autonet.ml.data.document.Passage;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableFile;

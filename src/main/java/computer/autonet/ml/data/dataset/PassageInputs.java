@@ -1,12 +1,12 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.base.Passage;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.document.Documents;
 import computer.autonet.ml.data.document.Outline;
-import computer.autonet.ml.data.document.Passage;
 import computer.autonet.ml.data.document.TextSplitter;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.PartFiles;

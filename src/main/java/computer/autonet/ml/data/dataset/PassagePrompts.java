@@ -1,8 +1,8 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.base.Passage;
 import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.document.Passage;
 import computer.autonet.ml.data.table.Cells;
 import java.util.List;
 import java.util.Map;

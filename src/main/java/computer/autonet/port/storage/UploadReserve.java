@@ -15,14 +15,14 @@ import java.util.function.Supplier;
  * @param freeBytes measures the disk
  * @param bytes what payloads leave; other blobs leave an eighth of it, for the journal and the indexes
  */
-public record DiskReserve(LongSupplier freeBytes, long bytes) {
-    public static final DiskReserve NONE = new DiskReserve(() -> Long.MAX_VALUE, 0);
+public record UploadReserve(LongSupplier freeBytes, long bytes) {
+    public static final UploadReserve NONE = new UploadReserve(() -> Long.MAX_VALUE, 0);
 
     private static final int DIVISOR = 8;
 
     /** For the disk of a folder that exists. */
-    public static DiskReserve of(Path folder, long bytes) {
-        return new DiskReserve(folder.toFile()::getUsableSpace, bytes);
+    public static UploadReserve of(Path folder, long bytes) {
+        return new UploadReserve(folder.toFile()::getUsableSpace, bytes);
     }
 
     /** Why the disk takes no payload now. Its size does not count, so a buyer's small input is refused whenever a large answer is. */

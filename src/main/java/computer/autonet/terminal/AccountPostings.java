@@ -1,4 +1,4 @@
-package computer.autonet.service.work;
+package computer.autonet.terminal;
 
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;

@@ -1,4 +1,4 @@
-package computer.autonet.ml.data.document;
+package computer.autonet.base;
 
 import java.util.Optional;
 
