@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -306,7 +307,7 @@ class StateCommandTableTest {
 
     private static <S, C extends Command, E extends Event> void askOthers(
             Host<S, C, E> host, Map<String, List<Input>> messages, Map<String, String> cells, Set<String> refusing) {
-        host.replay((state, draft) -> {
+        Consumer<ProcessState<S>> ask = state -> {
             for (String cell : List.copyOf(refusing)) {
                 String[] names = cell.split("[ /]", -1);
                 if (names[0].equals(host.id.kind().label()) && names[2].equals(phase(state))) {
@@ -320,7 +321,10 @@ class StateCommandTableTest {
                     }
                 }
             }
-        });
+        };
+        host.replay((state, draft) -> ask.accept(state));
+        // No entry may follow the state in which a process ends.
+        ask.accept(host.state());
     }
 
     private static void askAll(World world, Set<String> refusing) throws IOException {

@@ -38,7 +38,7 @@ class MemberSettingsTest {
             gateway.host gateway.port gateway.requests-per-address gateway.messages-per-signer gateway.free-inference
             http.host http.port http.origins operator.port metrics.host metrics.port log.format log.messages
             chain.rpc chain.id chain.wallet chain.password-file keystore.file keystore.password-file training.cache
-            blobs.max-size blobs.threads blobs.per-atn blobs.cache
+            blobs.max-size blobs.threads blobs.per-atn blobs.payloads-per-atn blobs.reserve blobs.cache
             overlay.zone overlay.capacity overlay.least-pay overlay.sweep-every overlay.scrub-rate overlay.leave-time overlay.probe-every
             spores.folder spores.every spores.keep spores.increments-from spores.reserve spores.zone
             process.snapshot-every process.idle-timeout process.delivery-window process.resend-min process.resend-max
