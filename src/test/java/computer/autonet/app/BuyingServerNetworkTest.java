@@ -148,6 +148,7 @@ class BuyingServerNetworkTest {
 
                 server.terminate();
                 server.awaitWords("closed the tab", GuideTerminal.SECONDS);
+                server.awaitWords("ATN of the budget were not spent", GuideTerminal.SECONDS);
                 assertThat(market.state().tabs().values()).allMatch(MarketTab::closing);
             }
         }

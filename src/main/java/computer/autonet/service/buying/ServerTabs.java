@@ -159,6 +159,8 @@ final class ServerTabs {
                         record.get(),
                         tabs.stream().map(tab -> tab.market.id()).collect(Collectors.toCollection(TreeSet::new)),
                         "the tab");
+                // A batch returns its share through a tab of its own.
+                purchase.progress().accept(budget.free().brief() + " ATN of the budget were not spent");
             }
         } catch (IOException e) {
             purchase.progress().accept("warning: " + folder + " was not tidied (" + IoFailure.reason(e) + ")");

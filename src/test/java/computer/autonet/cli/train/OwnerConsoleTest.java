@@ -166,6 +166,13 @@ class OwnerConsoleTest {
                 .get("predictions");
     }
 
+    /** A download lacks the owner's statistics, on which a row's warning depends. */
+    private JsonNode predictWithoutWarnings(Path model) throws IOException {
+        JsonNode rows = predict(model, ROWS);
+        rows.forEach(row -> ((ObjectNode) row).remove("warning"));
+        return rows;
+    }
+
     private HttpResponse<byte[]> get(String path) throws IOException, InterruptedException {
         return http.send(
                 HttpRequest.newBuilder(URI.create(address + path)).build(), HttpResponse.BodyHandlers.ofByteArray());
@@ -266,7 +273,7 @@ class OwnerConsoleTest {
                     }
                 }
             }
-            assertThat(predict(zip, ROWS)).isEqualTo(predict(modelOf(project), ROWS));
+            assertThat(predictWithoutWarnings(zip)).isEqualTo(predictWithoutWarnings(modelOf(project)));
         }
         byte[] whole = download(classifier).body();
         Path cut = Files.write(folder.resolve("cut.zip"), Arrays.copyOf(whole, whole.length / 2));
