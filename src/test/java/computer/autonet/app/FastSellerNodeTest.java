@@ -127,6 +127,7 @@ class FastSellerNodeTest {
                                     == 1);
                     report("the false row was judged");
 
+                    // No event marks the return of disk space, and each look walks the node's whole folder.
                     for (int look = 0; look < 100 && nodeBytes() - before > (peak - before) / 100 + (8 << 20); look++) {
                         Thread.sleep(Duration.ofSeconds(15).toMillis());
                     }

@@ -33,7 +33,7 @@ final class RunningAudit {
     /** Without {@code --check}, each row has at least this chance. */
     private static final double DEFAULT_SHARE = 0.01;
 
-    /** Without {@code --check}, a provider's rows with so many lowest marks are recomputed as well. */
+    /** Without {@code --check}, a row is also recomputed if its mark is among this number of its provider's lowest. */
     private static final int LOWEST_MARKS = 10;
 
     /** Unfinished checks hold their rows in memory. */

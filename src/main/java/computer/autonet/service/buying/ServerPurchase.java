@@ -32,7 +32,7 @@ import java.util.function.IntFunction;
 
 /** Buys the answers of all models of one server, within one budget (BUY-01). Thread-safe once it is open. */
 public final class ServerPurchase implements AutoCloseable {
-    /** A language model recomputes so many rows as one batch. */
+    /** The number of concurrent checks, which a language model computes as one batch. */
     private static final int CHECKING_THREADS = 4;
 
     /**
