@@ -1,7 +1,6 @@
 package computer.autonet.ml.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.base.Tables;
 import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.market.PieceRows;
@@ -120,7 +119,7 @@ public record DeclaredHead(String architecture, JsonNode config) {
     public static FrozenBlobs withHead(FrozenBlobs encoder, List<NamedTensor> head) {
         byte[] blob = Safetensors.write(head, Map.of());
         Map<String, BlobRef> references = new TreeMap<>(encoder.references());
-        Map<String, Supplier<byte[]>> contents = sources(encoder);
+        Map<String, Supplier<byte[]>> contents = encoder.sources();
         references.put(BLOB, BlobRef.of(blob));
         contents.put(BLOB, () -> blob);
         return new FrozenBlobs(
@@ -133,17 +132,10 @@ public record DeclaredHead(String architecture, JsonNode config) {
     /** The blobs of the backbone alone. */
     public static FrozenBlobs withoutHead(FrozenBlobs all) {
         Map<String, BlobRef> references = new TreeMap<>(all.references());
-        Map<String, Supplier<byte[]>> contents = sources(all);
+        Map<String, Supplier<byte[]>> contents = all.sources();
         references.remove(BLOB);
         contents.remove(BLOB);
         return new FrozenBlobs(references, LazyBlobs.of(contents));
-    }
-
-    /** A decoder's blobs are produced at each access, and must not all be in memory beside its weights. */
-    private static Map<String, Supplier<byte[]>> sources(FrozenBlobs blobs) {
-        Map<String, Supplier<byte[]>> sources = new TreeMap<>();
-        blobs.contents().keySet().forEach(name -> sources.put(name, () -> Tables.at(blobs.contents(), name)));
-        return sources;
     }
 
     /** The architecture, quoted for a message. */

@@ -5,6 +5,7 @@ import computer.autonet.port.training.BlobRef;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The blobs of a model's frozen weights by name. The contents may be produced at each access. */
@@ -14,5 +15,12 @@ public record FrozenBlobs(Map<String, BlobRef> references, Map<String, byte[]> c
         Map<String, BlobRef> references = List.copyOf(contents.keySet()).parallelStream()
                 .collect(Collectors.toMap(name -> name, name -> BlobRef.of(Tables.at(contents, name))));
         return new FrozenBlobs(new TreeMap<>(references), contents);
+    }
+
+    /** A supplier for each blob, in a new map. No blob is read before its supplier is called. */
+    public Map<String, Supplier<byte[]>> sources() {
+        Map<String, Supplier<byte[]>> sources = new TreeMap<>();
+        contents.keySet().forEach(name -> sources.put(name, () -> Tables.at(contents, name)));
+        return sources;
     }
 }

@@ -1,27 +1,19 @@
 package computer.autonet.ml.model.llama;
 
-import computer.autonet.base.BlobId;
-import computer.autonet.base.Hash;
-import computer.autonet.ml.tensor.kernel.ParallelLoop;
+import computer.autonet.ml.model.FrozenBlobs;
+import computer.autonet.ml.model.HashedBlobs;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.file.DerivedFile;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.LazyBlobs;
-import computer.autonet.port.training.TrainingException;
-import computer.autonet.support.Cores;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.zip.CRC32C;
 
 /**
  * A decoder's frozen tensors as safetensors blobs that keep the checkpoint's encoding (LLAMA-02). A large matrix is stored in parts of
@@ -42,32 +34,11 @@ record DecoderBlobs(Map<String, BlobRef> references, Map<String, byte[]> content
 
     private static final long MAX_BYTES_IN_SMALL_BLOBS = 3_200_000_000L;
     private static final long MAX_BYTES_IN_MEDIUM_BLOBS = 6_500_000_000L;
-    private static final int MAX_HASHING_THREADS = 4;
 
     /** The rows of a tensor that start at its value {@code first}. */
     record Part(String name, int[] shape, int first) {}
 
     record Piece(String tensor, int[] shape, Part part) {}
-
-    /** The checksum tells whether the source still gives the same blob, many times faster than the hash. */
-    private record Digest(BlobRef reference, int checksum) {
-        static final int BYTES = Hash.SIZE + 2 * Integer.BYTES;
-
-        static Digest read(ByteBuffer in) {
-            byte[] hash = new byte[Hash.SIZE];
-            in.get(hash);
-            return new Digest(new BlobRef(new BlobId(Hash.of(hash)), in.getInt()), in.getInt());
-        }
-
-        DerivedFile.Content content() {
-            return DerivedFile.Content.of(ByteBuffer.allocate(BYTES)
-                    .order(ByteOrder.LITTLE_ENDIAN)
-                    .put(reference.id().hash().toArray())
-                    .putInt(reference.size())
-                    .putInt(checksum)
-                    .flip());
-        }
-    }
 
     /** Hashes the blobs, with few of them in memory at a time. */
     static DecoderBlobs encode(DecoderShape decoder, TensorSource source) {
@@ -82,49 +53,13 @@ record DecoderBlobs(Map<String, BlobRef> references, Map<String, byte[]> content
 
     /** The same for any numbered blobs. The function must be thread-safe. */
     static DecoderBlobs encode(int count, String suffix, IntFunction<byte[]> blob, Optional<DerivedFile> cache) {
-        List<Digest> digests = cache.flatMap(file -> readDigests(file, count)).orElseGet(() -> {
-            List<Digest> computed = hash(count, blob);
-            cache.ifPresent(
-                    file -> file.write(computed.stream().map(Digest::content).toList()));
-            return computed;
-        });
-        Map<String, BlobRef> references = new TreeMap<>();
-        Map<String, Supplier<byte[]>> suppliers = new TreeMap<>();
-        for (Digest digest : digests) {
-            int index = references.size();
-            references.put(name(index, suffix), digest.reference);
-            suppliers.put(name(index, suffix), () -> unchanged(blob.apply(index), digest, cache));
-        }
-        return new DecoderBlobs(references, LazyBlobs.keptIfSmall(suppliers, references));
+        FrozenBlobs blobs = HashedBlobs.of(
+                IntStream.range(0, count).mapToObj(i -> name(i, suffix)).toList(), blob, cache);
+        return new DecoderBlobs(blobs.references(), LazyBlobs.keptIfSmall(blobs.sources(), blobs.references()));
     }
 
     static String name(int index, String suffix) {
         return String.format(Locale.ROOT, "%03d%s", index + 1, suffix);
-    }
-
-    private static Optional<List<Digest>> readDigests(DerivedFile file, int count) {
-        return file.read(
-                count,
-                sections -> IntStream.range(0, count)
-                        .mapToObj(i -> sections.parse(i, next -> Digest.read(next.apply(Digest.BYTES))))
-                        .toList());
-    }
-
-    /** Each thread holds a blob twice, and together they hold at most half as much as the weights will. */
-    private static List<Digest> hash(int count, IntFunction<byte[]> blobs) {
-        int threads = Math.min(Math.min(MAX_HASHING_THREADS, Cores.DEFAULT_THREADS), Math.max(1, count / 4));
-        var digests = new Digest[count];
-        ParallelPhase.run("hashing the weights", count, "parts", new ParallelLoop(threads), i -> {
-            byte[] blob = blobs.apply(i);
-            digests[i] = new Digest(BlobRef.of(blob), checksum(blob));
-        });
-        return List.of(digests);
-    }
-
-    private static int checksum(byte[] blob) {
-        var checksum = new CRC32C();
-        checksum.update(blob);
-        return (int) checksum.getValue();
     }
 
     static List<List<Piece>> plan(DecoderShape decoder, TensorSource source) {
@@ -174,17 +109,6 @@ record DecoderBlobs(Map<String, BlobRef> references, Map<String, byte[]> content
                                 source.read(piece.tensor, piece.shape, piece.part.first, size(piece.part.shape))))
                         .toList(),
                 Map.of());
-    }
-
-    private static byte[] unchanged(byte[] blob, Digest digest, Optional<DerivedFile> cache) {
-        if (checksum(blob) != digest.checksum) {
-            cache.ifPresent(DerivedFile::remove);
-            throw new TrainingException(
-                    TrainingException.Reason.PARAMETERS_MISMATCH,
-                    "the pretrained model's weights changed while they were in use",
-                    "leave its folder alone, and run the command again");
-        }
-        return blob;
     }
 
     /** All parts but the last have the same number of rows. */

@@ -1,6 +1,8 @@
 package computer.autonet.ml.model.llama;
 
 import computer.autonet.base.Hash;
+import computer.autonet.ml.model.MappedSections;
+import computer.autonet.ml.model.ParallelPhase;
 import computer.autonet.ml.tensor.FrozenBlocks;
 import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
@@ -11,8 +13,6 @@ import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.Quantization;
-import computer.autonet.port.training.TrainingException;
-import computer.autonet.support.ProgressMeter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -35,9 +35,6 @@ import java.util.stream.IntStream;
 record WeightCache(ModelCache files, BlobOrigin origin, long minBytes) {
     static final WeightCache NONE = new WeightCache(ModelCache.NONE, BlobOrigin.UNKNOWN, Long.MAX_VALUE);
 
-    private static final String PACKING = "packing the weights";
-    private static final String LOADING = "loading the weights";
-    private static final int CACHE_LINE = 64;
     private static final int SAMPLE_SIZE = 70;
 
     static WeightCache ofUser(BlobOrigin origin) {
@@ -67,13 +64,7 @@ record WeightCache(ModelCache files, BlobOrigin origin, long minBytes) {
                         ? new PackedBlobs(contents)
                         : new StripeQuantizer(key.shape(), contents, loop))
                 .sections(tensors);
-        return DecoderWeights.quantized(
-                tensors,
-                file.flatMap(found -> map(found, tensors.size(), loop).or(() -> {
-                            found.writeForMapping(PACKING, packing.get());
-                            return map(found, tensors.size(), loop);
-                        }))
-                        .orElseGet(() -> inMemory(packing.get())));
+        return DecoderWeights.quantized(tensors, MappedSections.of(file, tensors.size(), packing, loop));
     }
 
     private static DecoderWeights packExact(
@@ -133,7 +124,7 @@ record WeightCache(ModelCache files, BlobOrigin origin, long minBytes) {
             DerivedFile.Sections sections, List<PackedTensor> tensors, ParallelLoop loop) {
         Map<String, FrozenMatrix> matrices = new ConcurrentHashMap<>();
         Map<String, float[]> vectors = new ConcurrentHashMap<>();
-        ParallelPhase.run(LOADING, tensors.size(), "tensors", loop, i -> {
+        ParallelPhase.run(MappedSections.LOADING, tensors.size(), "tensors", loop, i -> {
             PackedTensor tensor = tensors.get(i);
             if (tensor.isMatrix()) {
                 matrices.put(
@@ -149,45 +140,5 @@ record WeightCache(ModelCache files, BlobOrigin origin, long minBytes) {
             }
         });
         return new DecoderWeights(matrices, vectors, List.of());
-    }
-
-    /** Empty unless all sections are sound. */
-    private static Optional<List<ByteBuffer>> map(DerivedFile file, int count, ParallelLoop loop) {
-        return file.read(count, sections -> {
-            ParallelPhase.run(LOADING, count, "tensors", loop, sections::verify);
-            return IntStream.range(0, count).mapToObj(sections::map).toList();
-        });
-    }
-
-    private static List<ByteBuffer> inMemory(List<DerivedFile.Content> sections) {
-        List<ByteBuffer> buffers = new ArrayList<>();
-        long size = sections.stream().mapToLong(DerivedFile.Content::length).sum();
-        try (var meter = ProgressMeter.start(PACKING, size, ProgressMeter.BYTES)) {
-            for (DerivedFile.Content section : sections) {
-                ByteBuffer buffer = allocate(Math.toIntExact(section.length()));
-                for (int i = 0; i < section.pieces(); i++) {
-                    ByteBuffer piece = section.piece().apply(i);
-                    meter.advance(piece.remaining());
-                    buffer.put(piece);
-                }
-                buffers.add(buffer.flip());
-            }
-        }
-        return buffers;
-    }
-
-    /** The JVM allows as much memory outside the heap as inside. */
-    private static ByteBuffer allocate(int bytes) {
-        try {
-            return ByteBuffer.allocateDirect(bytes + 2 * CACHE_LINE)
-                    .alignedSlice(CACHE_LINE)
-                    .limit(bytes);
-        } catch (OutOfMemoryError e) {
-            throw new TrainingException(
-                    TrainingException.Reason.ENGINE_UNAVAILABLE,
-                    "the quantized weights do not fit in memory",
-                    "make room for them in the cache on disk, raise AUTONET_HEAP, or open fewer models",
-                    e);
-        }
     }
 }

@@ -1,4 +1,4 @@
-package computer.autonet.ml.model.llama;
+package computer.autonet.ml.model;
 
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.support.ProgressMeter;
@@ -6,11 +6,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 
 /** Runs long, independent items on several threads. Only the calling thread reports their progress, as listeners expect. */
-final class ParallelPhase {
+public final class ParallelPhase {
     private ParallelPhase() {}
 
     /** No item starts after one has failed. */
-    static void run(String activity, int count, String unit, ParallelLoop loop, IntConsumer item) {
+    public static void run(String activity, int count, String unit, ParallelLoop loop, IntConsumer item) {
         Thread caller = Thread.currentThread();
         var next = new AtomicInteger();
         var unreported = new AtomicInteger();
