@@ -21,6 +21,9 @@ final class TrainingBenchmark implements Benchmark {
     /** Texts per solver for every ten seconds requested. */
     private static final int SHARD_SIZE = 384;
 
+    /** Starts a name that selects one table of the part {@code large}. */
+    private static final String LARGE_TABLE = "large-";
+
     /** One run of a workload. */
     interface TimedRun {
         double seconds() throws IOException;
@@ -35,7 +38,17 @@ final class TrainingBenchmark implements Benchmark {
 
     /** Measures the named parts, or all if none is named. */
     TrainingBenchmark(List<String> names) {
-        Benchmark.retainParts("train", parts.keySet(), names);
+        List<String> tables = names.stream()
+                .filter(name -> name.startsWith(LARGE_TABLE))
+                .map(name -> name.substring(LARGE_TABLE.length()))
+                .toList();
+        parts.put("large", (scratch, seconds) -> LargeJobBenchmark.measure(tables, seconds));
+        Benchmark.retainParts(
+                "train",
+                parts.keySet(),
+                names.stream()
+                        .map(name -> name.startsWith(LARGE_TABLE) ? "large" : name)
+                        .toList());
     }
 
     /** The language model comes first, because its peak memory is that of the whole process. */
@@ -55,7 +68,6 @@ final class TrainingBenchmark implements Benchmark {
                                 SHARD_SIZE * Math.max(1, seconds / 10))));
         parts.put("trees", (scratch, seconds) -> TreeBenchmark.measure(scratch));
         parts.put("small", SmallJobBenchmark::measure);
-        parts.put("large", LargeJobBenchmark::measure);
         return parts;
     }
 
