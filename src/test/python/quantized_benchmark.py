@@ -20,6 +20,8 @@ from statistics import fmean, median
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
+from gguf_writer import write_gguf
+
 HOME = Path(__file__).resolve().parents[3]
 PEER = HOME / "src/test/resources/computer/autonet/app/bench/llama_cpp_peer.py"
 THREADS = min(8, len(os.sched_getaffinity(0)))
@@ -27,8 +29,8 @@ END_TOKEN = "2"
 ORDINARY_TOKENS = range(100, 49_000)
 # Ratios are against the fastest of these formats, and for memory against the last.
 PEER_FORMATS = {"int8": ["Q8_0"], "int4": ["Q4_0", "Q4_K_M"]}
-# llama.cpp's ways to load. Mapped weights that it repacks would be resident twice.
-READ, MAPPED = 0, 1
+# One of llama.cpp's ways to load. Mapped weights that it repacks would be resident twice.
+READ = 0
 
 Options = dict[str, int]
 Figures = dict[str, float | str]
@@ -138,8 +140,7 @@ class Peer(Child):
     def __init__(self) -> None:
         super().__init__(sys.executable, str(PEER))
         self.version = self.read_line()
-        # Python's own time and memory do not count against llama.cpp.
-        self.started = time.perf_counter()
+        # Python's own memory does not count against llama.cpp.
         self.python_megabytes = self.peak_megabytes()
 
     def call(self, *request: object) -> float:
@@ -154,32 +155,14 @@ class Peer(Child):
         return self.call("streams", *work)
 
 
-def first_token_seconds(child: Server | Peer) -> float:
-    with closing(child):
-        child.run(FIRST_TOKEN)
-        return time.perf_counter() - child.started
-
-
-def starts(model: str, quantization: str, files: list[str], runs: int) -> Figures:
-    first = first_token_seconds(Server(model, quantization))
+def first_start_seconds(model: str, quantization: str) -> float:
+    """To the first token, with an empty cache. start_benchmark.py has later starts."""
+    with closing(Server(model, quantization)) as server:
+        server.run(FIRST_TOKEN)
+        seconds = time.perf_counter() - server.started
     # Writing the new files to disk would slow what follows.
     os.sync()
-    own = median(first_token_seconds(Server(model, quantization)) for _ in range(runs))
-    other = min(
-        median(
-            first_token_seconds(Peer().load(file, options | {"load_mode": mode}))
-            for _ in range(runs)
-        )
-        for file in files
-        for options in FIRST_TOKEN.peer_options()
-        for mode in (READ, MAPPED)
-    )
-    return {
-        "firstStartSeconds": first,
-        "secondStartSeconds": own,
-        "secondStartPeerSeconds": other,
-        "secondStartRatio": own / other,
-    }
+    return seconds
 
 
 def tune(file: str, work: Workload) -> tuple[Options, float]:
@@ -227,11 +210,11 @@ def gguf_file(model: str, scratch: Path, kind: str) -> str:
     file = scratch / f"{kind}.gguf"
     if not file.exists():
         partial = file.with_suffix(".part")
-        with closing(Peer()) as peer:
-            if kind == "BF16":
-                peer.call("convert", model, str(partial), kind)
-            else:
-                source = gguf_file(model, scratch, "BF16")
+        if kind == "BF16":
+            write_gguf(Path(model), partial, kind, tokenizer=False)
+        else:
+            source = gguf_file(model, scratch, "BF16")
+            with closing(Peer()) as peer:
                 peer.call("quantize", source, str(partial), kind)
         partial.rename(file)
     return str(file)
@@ -253,7 +236,7 @@ def main(quantization: str, scratch: str, model: str, runs: str = "3") -> None:
     with closing(Peer()) as peer:
         figures: Figures = {"peer": f"llama-cpp-python {peer.version}"}
     figures["threads"] = THREADS
-    figures |= starts(folder, quantization, files, int(runs))
+    figures["firstStartSeconds"] = first_start_seconds(folder, quantization)
     for name, work in WORKLOADS.items():
         print(f"measuring {name}", file=sys.stderr)
         results = compare(folder, quantization, files, work, int(runs))

@@ -17,6 +17,7 @@ import tempfile
 import time
 from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress
+from http import HTTPStatus
 from http.client import HTTPConnection
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -55,10 +56,10 @@ def free_port() -> int:
         return listener.getsockname()[1]
 
 
-def autonet(model: Path) -> Server:
+def autonet(model: Path | str, *flags: str) -> Server:
     port = free_port()
     environment = {name: value for name, value in os.environ.items() if name != "AUTONET_API_KEY"}
-    return Server([LAUNCHER, "serve", model, f"--port={port}"], environment, port)
+    return Server([LAUNCHER, "serve", model, f"--port={port}", *flags], environment, port)
 
 
 def ollama(home: Path, settings: dict[str, str]) -> Server:
@@ -71,6 +72,8 @@ def request(server: Server, path: str, body: dict[str, Any] | None = None) -> An
     with closing(HTTPConnection("127.0.0.1", server.port, timeout=TIMEOUT_SECONDS)) as connection:
         connection.request("POST" if body else "GET", path, body and json.dumps(body), {"Content-Type": "application/json"})
         response = connection.getresponse()
+        if response.status == HTTPStatus.SERVICE_UNAVAILABLE:
+            raise ConnectionRefusedError("the server is still loading")
         if response.status != 200:
             sys.exit(f"{server.command[0]} refused {path}: {response.read()!r}")
         return json.load(response)
@@ -107,7 +110,7 @@ def running(server: Server) -> Iterator[int]:
                 if process.poll() is not None or time.monotonic() > deadline:
                     log.seek(0)
                     sys.exit(f"{server.command[0]} did not start: {log.read()}")
-                time.sleep(0.02)
+                time.sleep(0.004)
             yield process.pid
         finally:
             if process.poll() is None:
@@ -129,17 +132,17 @@ def import_model(model: Path, home: Path) -> None:
 
 def run_job(server: Server) -> Run:
     start = time.perf_counter()
-    answers, times = [], []
+    answers = []
     with running(server) as pid:
         name = request(server, "/v1/models")["data"][0]["id"]
         for prompt in PROMPTS:
             messages = [{"role": "system", "content": "You are a writer"}, {"role": "user", "content": prompt}]
             body = {"model": name, "messages": messages, "temperature": 0, "max_tokens": REPLY_TOKENS}
             answers.append(request(server, "/v1/chat/completions", body))
-            times.append(time.perf_counter() - start)
+        seconds = time.perf_counter() - start
         memory = sum(map(peak_megabytes, process_tree(pid)))
     return Run(
-        {"seconds": times[-1], "firstReplySeconds": times[0], "peakMegabytes": memory},
+        {"seconds": seconds, "peakMegabytes": memory},
         [(answer["usage"]["prompt_tokens"], answer["usage"]["completion_tokens"]) for answer in answers],
         [answer["choices"][0]["message"]["content"] for answer in answers],
     )

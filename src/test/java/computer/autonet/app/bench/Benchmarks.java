@@ -40,8 +40,10 @@ import picocli.CommandLine.Parameters;
             "",
             "submit-grpc  signed messages per second over gRPC on loopback, with the clients in a separate JVM",
             "train        matrix products, training steps and generation beside PyTorch; verification cost",
-            "int8, int4   SmolLM2-1.7B with quantized weights beside llama.cpp: start, memory and speed;",
+            "int8, int4   SmolLM2-1.7B with quantized weights beside llama.cpp: first start, memory and speed;",
             "             needs Linux and 8 GB of disk",
+            "start        serve's second start beside llama.cpp's server, one pair of starts per two --seconds;",
+            "             needs src/test/build-llama-server and 8 GB of disk",
             "int4-loss    loss of two models with 4-bit weights beside llama.cpp's Q4_0; needs Linux,",
             "             the data, 12 GB of memory and 25 GB of disk",
             "heads        predict with a reranker and a classifier beside ONNX Runtime, 200 rows per",
@@ -71,7 +73,7 @@ public final class Benchmarks implements Callable<Integer> {
     }
 
     private List<Benchmark> all() {
-        String divided = Stream.of("train", "scale", "federation", "batch", "gpu")
+        String divided = Stream.of("train", "scale", "federation", "batch", "gpu", "start")
                 .filter(names::contains)
                 .findFirst()
                 .orElse("train");
@@ -85,6 +87,7 @@ public final class Benchmarks implements Callable<Integer> {
                 QuantizedBenchmark.speed(Quantization.INT8),
                 QuantizedBenchmark.speed(Quantization.INT4),
                 QuantizedBenchmark.loss(),
+                new StartBenchmark(partsOf.apply("start")),
                 HeadsBenchmark.HEADS,
                 HeadsBenchmark.EMBEDDINGS,
                 new GpuBenchmark(partsOf.apply("gpu")),
@@ -116,7 +119,7 @@ public final class Benchmarks implements Callable<Integer> {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "For train: measure only these of language, grpo, onnx, vision, trees, encoder, network, small and large. For scale: of search, rounds, steps and curve. For federation: of local, deployed and many. For batch: a job and its workers, such as embed-8 or generate-16. For gpu: of bert, bert-int8, minilm, decoder, lora and peers, and tiny for small models.")
+                    "For train: measure only these of language, grpo, onnx, vision, trees, encoder, network, small and large. For scale: of search, rounds, steps and curve. For federation: of local, deployed and many. For batch: a job and its workers, such as embed-8 or generate-16. For gpu: of bert, bert-int8, minilm, decoder, lora and peers, and tiny for small models. For start: of small, medium and large.")
     private List<String> parts = new ArrayList<>();
 
     @Option(
@@ -146,6 +149,7 @@ public final class Benchmarks implements Callable<Integer> {
                 && !names.contains("scale")
                 && !names.contains("batch")
                 && !names.contains("gpu")
+                && !names.contains("start")
                 && !names.contains("federation")
                 && chosen.stream().noneMatch(TrainingBenchmark.class::isInstance)) {
             throw new UserError("FLAG_INVALID", "--part without train", "add train or scale, or leave it out");

@@ -22,7 +22,7 @@ record QuantizedBenchmark(String name, String script, Quantization quantization,
     private static final String INSTALL = "python3 -m venv ~/.cache/autonet/llama-cpp"
             + " && ~/.cache/autonet/llama-cpp/bin/pip install llama-cpp-python gguf 'tokenizers<1'";
 
-    /** The start, memory and speed. */
+    /** The first start, memory and speed. */
     static QuantizedBenchmark speed(Quantization quantization) {
         return new QuantizedBenchmark(quantization.toString(), "quantized_benchmark.py", quantization, List.of(MODEL));
     }
@@ -48,7 +48,7 @@ record QuantizedBenchmark(String name, String script, Quantization quantization,
     }
 
     /** Other processes load the model, so it need not fit in this heap. */
-    private static Path download(String model) throws IOException {
+    static Path download(String model) throws IOException {
         var hub = new ModelHub(System.getenv(), System.err::println);
         hub.file(model, ModelHub.TOKENIZER);
         hub.optionalFile(model, ChatTokenizer.CONFIG, 1 << 20);

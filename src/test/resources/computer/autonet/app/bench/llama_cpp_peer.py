@@ -5,7 +5,6 @@ number that it returns. Workloads return elapsed seconds.
 """
 
 import ctypes
-import itertools
 import json
 import logging
 import random
@@ -20,62 +19,6 @@ CONTEXT = 2048
 MAX_STREAMS = 8
 # Linux's name for an instruction set, and llama.cpp's.
 INSTRUCTIONS = {"avx2": "AVX2", "avx512f": "AVX512", "asimddp": "DOTPROD"}
-
-
-def read_bf16(file: Path) -> dict[str, np.ndarray]:
-    """The bits of each tensor in a safetensors file of BF16 values."""
-    data = np.memmap(file, np.uint8, "r")
-    start = 8 + int.from_bytes(data[:8].tobytes(), "little")
-    header = json.loads(data[8:start].tobytes())
-    header.pop("__metadata__", None)
-    return {
-        name: data[start:][slice(*entry["data_offsets"])]
-        .view(np.uint16)
-        .reshape(entry["shape"])
-        for name, entry in header.items()
-    }
-
-
-def write_gguf(folder: Path, target: Path, kind: str) -> None:
-    """Converts a Llama or SmolLM3 checkpoint to F16 or BF16, without its tokenizer."""
-    # Imported here, so that it does not count in the time to start.
-    import gguf
-
-    config = json.loads((folder / "config.json").read_text())
-    layers = config["num_hidden_layers"]
-    heads = config["num_attention_heads"]
-    head_size = config["hidden_size"] // heads
-    model = gguf.GGUFWriter(target, config["model_type"])
-    model.add_context_length(config["max_position_embeddings"])
-    model.add_embedding_length(config["hidden_size"])
-    model.add_feed_forward_length(config["intermediate_size"])
-    model.add_block_count(layers)
-    model.add_head_count(heads)
-    model.add_head_count_kv(config["num_key_value_heads"])
-    model.add_layer_norm_rms_eps(config["rms_norm_eps"])
-    model.add_rope_freq_base(config["rope_theta"])
-    model.add_vocab_size(config["vocab_size"])
-    model.add_tokenizer_model("none")
-    names = gguf.get_tensor_name_map(gguf.MODEL_ARCH.LLAMA, layers)
-    shards = (read_bf16(file).items() for file in sorted(folder.glob("*.safetensors")))
-    for source, stored in itertools.chain.from_iterable(shards):
-        name = names.get_name(source, try_suffixes=(".weight",))
-        bits = np.asarray(stored)
-        if "q_proj" in source or "k_proj" in source:
-            # llama.cpp rotates adjacent values, and transformers the halves of a head.
-            halves = bits.reshape(-1, 2, head_size // 2, bits.shape[1])
-            bits = halves.swapaxes(1, 2).reshape(bits.shape)
-        if bits.ndim == 2 and kind == "BF16":
-            bf16 = gguf.GGMLQuantizationType.BF16
-            model.add_tensor(name, bits.view(np.uint8), raw_dtype=bf16)
-        else:
-            values = (bits.astype(np.uint32) << 16).view(np.float32)
-            encoding = gguf.GGMLQuantizationType[kind if bits.ndim == 2 else "F32"]
-            model.add_tensor(name, gguf.quantize(values, encoding), raw_dtype=encoding)
-    model.write_header_to_file()
-    model.write_kv_data_to_file()
-    model.write_tensors_to_file()
-    model.close()
 
 
 def require_native_build() -> None:
@@ -93,10 +36,6 @@ class Peer:
         self.random = random.Random(1)
         self.batch = llama.llama_batch_init(CONTEXT, 0, 1)
         self.lengths = [0] * MAX_STREAMS
-
-    def convert(self, folder: str, file: str, kind: str) -> float:
-        write_gguf(Path(folder), Path(file), kind)
-        return 0
 
     def quantize(self, source: str, target: str, kind: str) -> float:
         """As llama-quantize does, which keeps some matrices in wider formats."""
