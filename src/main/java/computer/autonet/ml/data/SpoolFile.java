@@ -4,7 +4,6 @@ import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -88,28 +87,6 @@ public final class SpoolFile implements Closeable {
             throw DataException.scratchFailed(e);
         }
         return bytes.flip();
-    }
-
-    /** An unbuffered stream from {@code start} to the end, which need not be closed. */
-    public InputStream from(long start) {
-        return new InputStream() {
-            private long position = start;
-
-            @Override
-            public int read() {
-                return position == size
-                        ? -1
-                        : Byte.toUnsignedInt(SpoolFile.this.read(position++, 1).get());
-            }
-
-            @Override
-            public int read(byte[] target, int offset, int length) {
-                int count = (int) Math.min(length, size - position);
-                SpoolFile.this.read(position, count).get(target, offset, count);
-                position += count;
-                return count == 0 && length > 0 ? -1 : count;
-            }
-        };
     }
 
     @Override

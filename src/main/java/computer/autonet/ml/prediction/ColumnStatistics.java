@@ -8,7 +8,6 @@ import computer.autonet.port.training.TrainingColumns;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -70,41 +69,43 @@ public final class ColumnStatistics {
 
     /** See {@link TrainingColumns#gaps}. */
     static SortedMap<String, Integer> gaps(Preprocessing.TableInput table, List<EncodedExamples> training) {
-        SortedMap<String, Integer> gaps = new TreeMap<>();
         int[] inputs = inputs(table);
-        for (int i = 0; i < inputs.length; i++) {
-            Preprocessing.NumericColumn column = table.numeric().get(i);
-            int flag = inputs[i] + 1;
-            gaps.put(
-                    column.column(),
-                    column.missingFlag() ? percent(training, (set, row) -> set.numeric(row, flag) != 0) : 0);
-        }
         List<String> sources = table.sources();
-        for (int i = 0; i < table.categorical().size(); i++) {
-            Preprocessing.CategoricalColumn column = table.categorical().get(i);
-            int code = i;
-            int mean = sources.indexOf(column.column());
-            gaps.put(
-                    column.column(),
-                    percent(
-                            training,
-                            (set, row) -> set.category(row, code)
-                                            == column.categories().size()
-                                    && (column.means() == null || set.numeric(row, mean) == 0)));
-        }
-        return gaps;
-    }
-
-    private static int percent(List<EncodedExamples> training, BiPredicate<EncodedExamples, Integer> gap) {
+        List<Preprocessing.CategoricalColumn> categorical = table.categorical();
+        int[] flagged = IntStream.range(0, inputs.length)
+                .filter(i -> table.numeric().get(i).missingFlag())
+                .toArray();
+        int[] unknown = categorical.stream()
+                .mapToInt(column -> column.categories().size())
+                .toArray();
+        int[] means = categorical.stream()
+                .mapToInt(column -> column.means() == null ? -1 : sources.indexOf(column.column()))
+                .toArray();
+        long[] missing = new long[inputs.length + unknown.length];
         long rows = 0;
-        long gaps = 0;
-        for (EncodedExamples set : training) {
+        // Each access to a shard reads it from disk, so all columns share one pass.
+        for (EncodedExamples set : flagged.length + unknown.length == 0 ? List.<EncodedExamples>of() : training) {
             Cancellation.check();
             rows += set.count();
-            gaps += IntStream.range(0, set.count())
-                    .filter(row -> gap.test(set, row))
-                    .count();
+            for (int row = 0; row < set.count(); row++) {
+                for (int i : flagged) {
+                    missing[i] += set.numeric(row, inputs[i] + 1) == 0 ? 0 : 1;
+                }
+                for (int i = 0; i < unknown.length; i++) {
+                    boolean gap =
+                            set.category(row, i) == unknown[i] && (means[i] < 0 || set.numeric(row, means[i]) == 0);
+                    missing[inputs.length + i] += gap ? 1 : 0;
+                }
+            }
         }
-        return PERCENT_STEP * (int) Math.ceil(100.0 / PERCENT_STEP * gaps / rows);
+        SortedMap<String, Integer> gaps = new TreeMap<>();
+        for (int i = 0; i < missing.length; i++) {
+            gaps.put(
+                    i < inputs.length
+                            ? table.numeric().get(i).column()
+                            : categorical.get(i - inputs.length).column(),
+                    missing[i] == 0 ? 0 : PERCENT_STEP * (int) Math.ceil(100.0 / PERCENT_STEP * missing[i] / rows));
+        }
+        return gaps;
     }
 }

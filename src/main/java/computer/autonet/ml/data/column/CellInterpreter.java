@@ -122,6 +122,9 @@ public final class CellInterpreter {
 
     /** A number, or a date as seconds since 1970; NaN if it is missing. */
     public double read(TableRow row) {
+        if (plainColumn && row.isDecimal(index) && (format.mark() == DecimalMark.POINT || row.scale(index) == 0)) {
+            return row.decimal(index);
+        }
         String cell = row.cell(index);
         if (plainColumn && row.type(index) == CellType.UNTYPED && Quantity.isBare(cell)) {
             double value = format.mark().parseDouble(cell);

@@ -28,6 +28,16 @@ public final class CellTally {
         }
     }
 
+    /** Whether no further cell would be named. */
+    boolean isFull() {
+        return more;
+    }
+
+    /** Counts a cell that was added before, or any cell once it {@link #isFull}. */
+    void addUnnamed() {
+        count++;
+    }
+
     public long count() {
         return count;
     }

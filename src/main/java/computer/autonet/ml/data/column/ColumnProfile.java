@@ -4,6 +4,7 @@ import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.data.table.TableRow;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,6 +43,25 @@ public final class ColumnProfile {
         }
     }
 
+    /** An untyped cell that has occurred before, and need not be parsed again. */
+    private static final class Repeated {
+        final String category;
+
+        /** Whether it is no number, date, duration or missing word. */
+        final boolean text;
+
+        final boolean wording;
+
+        /** The occurrences that {@link #distinct} lacks so far. */
+        long uncounted;
+
+        Repeated(String category, boolean text, boolean wording) {
+            this.category = category;
+            this.text = text;
+            this.wording = wording;
+        }
+    }
+
     private final int maxDistinctNumbers;
     private final LongConsumer memory;
     private final ReaderRevision revision;
@@ -53,10 +73,7 @@ public final class ColumnProfile {
     private final Set<String> markersOfAllRows = new HashSet<>();
     private final Map<String, Long> words = new TreeMap<>();
     private final CellTally texts = new CellTally();
-
-    /** Repeated cells that are no number, date, duration or missing word, and need not be parsed again. */
-    private final Set<String> knownTexts = new HashSet<>();
-
+    private final Map<String, Repeated> repeated = new HashMap<>();
     private long distinctBytes;
     private int distinctNumbers;
     private boolean overflowed;
@@ -83,7 +100,31 @@ public final class ColumnProfile {
         this.memory = memory;
     }
 
-    public void add(long line, String cell, CellType type) {
+    public void add(TableRow row, int column) {
+        double value = row.decimal(column);
+        boolean mayBeCodeOrDate = fixedWidth || compactDates == numbers.plain();
+        if (Double.isNaN(value) || mayBeCodeOrDate || !numbers.addDecimal(value, row.scale(column))) {
+            add(row.line(), row.cell(column), row.type(column));
+            return;
+        }
+        present++;
+        if (value == 0 && row.scale(column) == 0 && revision.has(ReaderFeature.DURATIONS)) {
+            durations.addZero();
+        }
+        if (!overflowed) {
+            count(row.line(), row.cell(column), CellType.UNTYPED, true, false);
+        }
+    }
+
+    void add(long line, String cell, CellType type) {
+        Repeated known = type == CellType.UNTYPED ? repeated.get(cell) : null;
+        if (known != null && known.text) {
+            present++;
+            known.uncounted++;
+            texts.addUnnamed();
+            addWord(cell, known.wording, false);
+            return;
+        }
         if (Cells.isMissing(cell)) {
             missing++;
             if (!cell.isEmpty()) {
@@ -100,13 +141,9 @@ public final class ColumnProfile {
                 && cell.chars().allMatch(Character::isDigit);
         leadingZero |= cell.charAt(0) == '0';
         long plain = numbers.plain();
-        if (type == CellType.UNTYPED && !knownTexts.isEmpty() && knownTexts.contains(cell)) {
-            addText(line, cell, false);
-        } else {
-            classify(line, cell, type);
-        }
+        boolean text = classify(line, cell, type);
         if (!overflowed) {
-            count(new Occurrence(Cells.category(cell), type, line, 1), numbers.plain() > plain);
+            count(line, cell, type, numbers.plain() > plain, text);
         }
     }
 
@@ -117,7 +154,8 @@ public final class ColumnProfile {
         }
     }
 
-    private void classify(long line, String cell, CellType type) {
+    /** Returns whether the cell is no number, date, duration or missing word. */
+    private boolean classify(long line, String cell, CellType type) {
         boolean duration = revision.has(ReaderFeature.DURATIONS) && durations.add(cell, type);
         Optional<Quantity> number = Quantity.of(cell, type, revision);
         if (number.isPresent() && number.get().isPlain() && numbers.add(line, cell, number.get())) {
@@ -128,12 +166,12 @@ public final class ColumnProfile {
                     dates.add(line, cell, date);
                 });
             }
-            return;
+            return false;
         }
         if (revision.has(ReaderFeature.INFINITIES) && MissingWords.isInfinity(cell)) {
             infinities++;
             placeholders++;
-            return;
+            return false;
         }
         amounts += number.isPresent() && AMOUNT.matcher(cell).matches() ? 1 : 0;
         Optional<DateText> date = DateText.of(cell);
@@ -142,17 +180,15 @@ public final class ColumnProfile {
         } else if (date.isPresent()) {
             dates.add(line, cell, date.get());
         } else if (number.isEmpty() || !numbers.add(line, cell, number.get())) {
-            addText(line, cell, duration);
-            if (number.isEmpty() && !duration && type == CellType.UNTYPED) {
-                // The key is the string that is already counted, so the set holds no text of its own.
-                Optional.ofNullable(distinct.get(cell)).ifPresent(known -> knownTexts.add(known.value()));
-            }
+            texts.add(line, cell);
+            addWord(cell, isWording(cell), duration);
+            return number.isEmpty() && !duration;
         }
+        return false;
     }
 
-    private void addText(long line, String cell, boolean duration) {
-        texts.add(line, cell);
-        wordings += isWording(cell) ? 1 : 0;
+    private void addWord(String cell, boolean wording, boolean duration) {
+        wordings += wording ? 1 : 0;
         if (words.size() <= MAX_WORDS && !duration) {
             words.merge(
                     cell.substring(0, Math.min(cell.length(), MAX_CATEGORY_CHARS))
@@ -167,20 +203,33 @@ public final class ColumnProfile {
         return cell.chars().noneMatch(Character::isDigit);
     }
 
-    private void count(Occurrence cell, boolean number) {
-        if (distinct.merge(cell.value(), cell, Occurrence::plus).count() > 1) {
+    private void count(long line, String cell, CellType type, boolean number, boolean text) {
+        Repeated known = type == CellType.UNTYPED ? repeated.get(cell) : null;
+        if (known != null) {
+            known.uncounted++;
             return;
         }
+        String category = Cells.category(cell);
+        Occurrence all = distinct.merge(category, new Occurrence(category, type, line, 1), Occurrence::plus);
+        if (all.count() == 1) {
+            addDistinct(category, number);
+        } else if (type == CellType.UNTYPED) {
+            // The key is usually the string that is already counted, so the map holds no text of its own.
+            repeated.put(cell.equals(category) ? all.value() : cell, new Repeated(all.value(), text, isWording(cell)));
+        }
+    }
+
+    private void addDistinct(String category, boolean number) {
         distinctNumbers += number ? 1 : 0;
         if (distinct.size() > MAX_DISTINCT
                 || distinctNumbers > Math.max(maxDistinctNumbers, fixedWidth ? MAX_CODES : 0)
-                || cell.value().length() > MAX_CATEGORY_CHARS) {
+                || category.length() > MAX_CATEGORY_CHARS) {
             overflowed = true;
             distinct.clear();
-            knownTexts.clear();
+            repeated.clear();
             memory.accept(-distinctBytes);
         } else {
-            long bytes = ENTRY_BYTES + 2L * cell.value().length();
+            long bytes = ENTRY_BYTES + 2L * category.length();
             distinctBytes += bytes;
             memory.accept(bytes);
         }
@@ -213,6 +262,13 @@ public final class ColumnProfile {
     }
 
     Collection<Occurrence> spellings() {
+        for (Repeated each : repeated.values()) {
+            distinct.merge(
+                    each.category,
+                    new Occurrence(each.category, CellType.UNTYPED, 0, each.uncounted),
+                    Occurrence::plus);
+            each.uncounted = 0;
+        }
         return distinct.values();
     }
 

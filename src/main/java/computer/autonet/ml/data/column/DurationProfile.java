@@ -30,7 +30,7 @@ public final class DurationProfile {
     /** Returns whether the cell may be a duration. */
     boolean add(String cell, CellType type) {
         if (cell.equals("0") && type.unitNanos() == 0) {
-            zeros++;
+            addZero();
             return false;
         }
         if (!DurationText.isPossible(cell, type)) {
@@ -52,6 +52,11 @@ public final class DurationProfile {
             found = true;
         }
         return found;
+    }
+
+    /** Counts the cell {@code 0}. */
+    void addZero() {
+        zeros++;
     }
 
     private IntSummaryStatistics leads(DurationText.Form form) {

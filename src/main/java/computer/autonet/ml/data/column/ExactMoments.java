@@ -19,16 +19,20 @@ final class ExactMoments {
 
     /** Adds the nearest float. */
     void add(double exact) {
+        add(exact, 1);
+    }
+
+    void add(double exact, long times) {
         float value = (float) exact;
         int bits = Float.floatToRawIntBits(value);
         int field = (bits >>> 23) & 0xFF;
         long mantissa = (bits & 0x7FFFFF) | (field == 0 ? 0 : 0x800000);
         int exponent = Math.max(1, field);
-        sums[exponent] += bits < 0 ? -mantissa : mantissa;
-        lowSquares[exponent] += (mantissa * mantissa) & ((1 << MANTISSA_BITS) - 1);
-        highSquares[exponent] += (mantissa * mantissa) >>> MANTISSA_BITS;
-        integral &= value == Math.rint(value) && Math.abs(exact - Math.rint(exact)) < 1e-6;
-        count++;
+        sums[exponent] += times * (bits < 0 ? -mantissa : mantissa);
+        lowSquares[exponent] += times * ((mantissa * mantissa) & ((1 << MANTISSA_BITS) - 1));
+        highSquares[exponent] += times * ((mantissa * mantissa) >>> MANTISSA_BITS);
+        integral = integral && value == Math.rint(value) && Math.abs(exact - Math.rint(exact)) < 1e-6;
+        count += times;
     }
 
     boolean isIntegral() {

@@ -34,7 +34,7 @@ public final class Extremes {
         final long[] counts = new long[KEPT];
         int size;
 
-        void add(double value) {
+        void add(double value, long times) {
             if (size == KEPT && value > values[KEPT - 1]) {
                 return;
             }
@@ -47,7 +47,7 @@ public final class Extremes {
                 values[at] = value;
                 counts[at] = 0;
             }
-            counts[at]++;
+            counts[at] += times;
         }
 
         /** Whether a wide gap follows the first {@code cut} values. */
@@ -75,9 +75,13 @@ public final class Extremes {
     private long count;
 
     void add(double value) {
-        low.add(value);
-        high.add(-value);
-        count++;
+        add(value, 1);
+    }
+
+    void add(double value, long times) {
+        low.add(value, times);
+        high.add(-value, times);
+        count += times;
     }
 
     long count() {

@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.column;
 
 import computer.autonet.ml.data.table.DecimalMark;
+import computer.autonet.ml.data.table.TableRow;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +35,12 @@ public final class NumberProfile {
     private boolean euroThousands;
     private int longestInteger;
 
+    /** The smallest size of an integer with more digits than the longest. */
+    private double longerIntegers;
+
+    /** How often each small integer occurred that the moments and extremes lack so far. Flags and counts repeat a few values. */
+    private final int[] smallIntegers = new int[256];
+
     /** Returns false if the cell is a number under neither mark. */
     boolean add(long line, String cell, Quantity number) {
         double point = number.value(DecimalMark.POINT);
@@ -62,8 +69,62 @@ public final class NumberProfile {
             trailingZero |= number.digits().endsWith("0");
         } else if (!number.typed() && !isLimitOrPlaceholder(point)) {
             longestInteger = Math.max(longestInteger, number.digits().length() - (point < 0 ? 1 : 0));
+            longerIntegers = Math.pow(10, longestInteger);
         }
         return true;
+    }
+
+    /**
+     * The same for a {@link TableRow#decimal plain decimal}, without its text. Returns false, and changes nothing, if the text is needed:
+     * as an example of an ambiguous cell, or for the length of the longest integer.
+     */
+    boolean addDecimal(double value, int scale) {
+        double size = Math.abs(value);
+        if (scale == 0) {
+            if (size >= longerIntegers && !isLimitOrPlaceholder(value)) {
+                return false;
+            }
+            addInteger(value);
+        } else if (scale == 3 && size >= 1 && size < 1_000) {
+            if (!ambiguous.isFull()) {
+                return false;
+            }
+            double thousands = Math.rint(value * 1_000);
+            add(value, pointMoments, pointExtremes);
+            add(thousands, commaMoments, commaExtremes);
+            ambiguous.addUnnamed();
+            euroThousands |= size >= MAX_UNIT_PRICE;
+            trailingZero |= (int) thousands % 10 == 0;
+        } else {
+            add(value, pointMoments, pointExtremes);
+            pointOnly++;
+        }
+        count++;
+        plain++;
+        zeros += value == 0 ? 1 : 0;
+        return true;
+    }
+
+    private void addInteger(double value) {
+        if (value >= 0 && value < smallIntegers.length) {
+            smallIntegers[(int) value]++;
+        } else {
+            add(value, pointMoments, pointExtremes);
+            add(value, commaMoments, commaExtremes);
+        }
+    }
+
+    private void settleSmallIntegers() {
+        for (int value = 0; value < smallIntegers.length; value++) {
+            int times = smallIntegers[value];
+            if (times > 0) {
+                pointMoments.add(value, times);
+                commaMoments.add(value, times);
+                pointExtremes.add(value, times);
+                commaExtremes.add(value, times);
+                smallIntegers[value] = 0;
+            }
+        }
     }
 
     /** People write 100 and -999 without decimals even among fractions. */
@@ -92,7 +153,9 @@ public final class NumberProfile {
     }
 
     int distinct() {
-        return Math.max(pointExtremes.distinct(), commaExtremes.distinct());
+        return Math.max(
+                extremes(DecimalMark.POINT).distinct(),
+                extremes(DecimalMark.COMMA).distinct());
     }
 
     int unitCount() {
@@ -149,10 +212,12 @@ public final class NumberProfile {
     }
 
     ExactMoments moments(DecimalMark mark) {
+        settleSmallIntegers();
         return mark == DecimalMark.POINT ? pointMoments : commaMoments;
     }
 
     Extremes extremes(DecimalMark mark) {
+        settleSmallIntegers();
         return mark == DecimalMark.POINT ? pointExtremes : commaExtremes;
     }
 }

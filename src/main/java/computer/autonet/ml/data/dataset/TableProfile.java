@@ -59,7 +59,9 @@ public final class TableProfile {
             if (used) {
                 rows.use();
                 lastLine = row.line();
-                if (firstTotalLine == 0 && TOTAL.matcher(row.cell(0)).matches()) {
+                if (firstTotalLine == 0
+                        && !row.isDecimal(0)
+                        && TOTAL.matcher(row.cell(0)).matches()) {
                     firstTotalLine = row.line();
                 }
             } else {
@@ -68,7 +70,7 @@ public final class TableProfile {
             for (int i = 0; i < indices.length; i++) {
                 int index = indices[i];
                 if (used || index == labelIndex) {
-                    profiles[i].add(row.line(), row.cell(index), row.type(index));
+                    profiles[i].add(row, index);
                 } else {
                     profiles[i].skip(row.cell(index));
                 }

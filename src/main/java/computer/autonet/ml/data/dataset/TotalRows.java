@@ -86,11 +86,10 @@ public final class TotalRows {
 
     /** Takes each row of a first pass, so that a table without such words needs no second. */
     void notice(TableRow row) {
-        for (int i = 0;
-                table.revision().has(ReaderFeature.TOTAL_ROWS)
-                        && i < table.columns().size();
-                i++) {
-            String cell = row.cell(i);
+        int width =
+                table.revision().has(ReaderFeature.TOTAL_ROWS) ? table.columns().size() : 0;
+        for (int i = 0; i < width; i++) {
+            String cell = row.isDecimal(i) ? "" : row.cell(i);
             if (mayHaveWord(cell) && !columns.get(i) && !ordinary.contains(cell)) {
                 if (word(cell).isPresent()) {
                     columns.set(i);

@@ -157,6 +157,14 @@ enum CsvDialect {
         };
     }
 
+    private static CsvCells atSpaces(String line) {
+        var cells = new CsvCells(1);
+        for (String cell : SPACES.split(line, -1)) {
+            cells.addText(cell);
+        }
+        return cells;
+    }
+
     private RowPrefetch.Source rows(Reader text, String name, boolean verbatim, LongConsumer rowStarts) {
         var lexer = new CsvLexer(text, delimiter, this != UNQUOTED_TAB, verbatim);
         return () -> {
@@ -165,7 +173,7 @@ enum CsvDialect {
             try {
                 return lexer.next()
                         .map(cells -> TableRow.cleaned(
-                                line, this == SPACE && cells.length > 0 ? SPACES.split(cells[0], -1) : cells));
+                                line, this == SPACE && !cells.isEmpty() ? atSpaces(cells.get(0)) : cells));
             } catch (CsvLexer.MisquotedException e) {
                 throw DataException.malformed(
                         name + ", line " + line + ": a quoted cell is not closed, or text follows its closing quote",

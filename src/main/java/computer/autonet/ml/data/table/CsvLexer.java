@@ -1,8 +1,8 @@
 package computer.autonet.ml.data.table;
 
+import com.fasterxml.jackson.core.io.NumberInput;
 import java.io.IOException;
 import java.io.Reader;
-import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -13,6 +13,9 @@ final class CsvLexer {
     private static final int BUFFER = 1 << 13;
     private static final int END = -1;
 
+    /** Enough for any double that is printed without an exponent. */
+    private static final int MAX_DECIMAL_DIGITS = 24;
+
     /** A quoted cell is not closed, or text follows its closing quote. */
     static final class MisquotedException extends IOException {
         private static final long serialVersionUID = 1;
@@ -22,7 +25,10 @@ final class CsvLexer {
     private final char delimiter;
     private final boolean quoting;
     private final boolean verbatim;
-    private final char[] buffer = new char[BUFFER];
+
+    /** A NUL follows the characters, and ends any scan for digits. */
+    private final char[] buffer = new char[BUFFER + 1];
+
     private int position;
     private int limit;
     private int width = 1;
@@ -47,24 +53,63 @@ final class CsvLexer {
     }
 
     /** The next record's cells; empty at the end of the text. A line without characters has none. */
-    Optional<String[]> next() throws IOException {
+    Optional<CsvCells> next() throws IOException {
         if (peek() == END) {
             return Optional.empty();
         }
         if (peek() == '\n' || peek() == '\r') {
             takeSeparator();
-            return Optional.of(new String[0]);
+            return Optional.of(new CsvCells(0));
         }
-        String[] cells = new String[width];
-        int count = 0;
+        var cells = new CsvCells(width);
         do {
-            if (count == cells.length) {
-                cells = Arrays.copyOf(cells, 2 * count);
+            if (!takeDecimal(cells)) {
+                cells.addText(cell());
             }
-            cells[count++] = cell();
         } while (takeSeparator() == delimiter);
-        width = count;
-        return Optional.of(count == cells.length ? cells : Arrays.copyOf(cells, count));
+        width = cells.size();
+        return Optional.of(cells);
+    }
+
+    /** Takes the next cell if it is a {@link TableRow#decimal plain decimal} that ends within the buffer. */
+    private boolean takeDecimal(CsvCells cells) {
+        char[] chars = buffer;
+        int sign = chars[position] == '-' ? 1 : 0;
+        int first = position + sign;
+        int end = first;
+        long digits = 0;
+        for (; isDigit(chars[end]); end++) {
+            digits = digits * 10 + (chars[end] - '0');
+        }
+        int whole = end - first;
+        int scale = 0;
+        if (chars[end] == '.' && isDigit(chars[end + 1])) {
+            for (end++; isDigit(chars[end]); end++) {
+                digits = digits * 10 + (chars[end] - '0');
+                scale++;
+            }
+        }
+        if (whole == 0
+                || (whole > 1 && chars[first] == '0')
+                || whole + scale > MAX_DECIMAL_DIGITS
+                || (digits == 0 && sign == 1)
+                || end == limit
+                || !endsCell(chars[end])) {
+            return false;
+        }
+        if (whole + scale <= DecimalMark.EXACT_DIGITS) {
+            cells.addDecimal((double) (digits * (1 - 2 * sign)) / DecimalMark.powerOfTen(scale), scale, null);
+        } else {
+            int length = end - position;
+            cells.addDecimal(
+                    NumberInput.parseDouble(chars, position, length, true), scale, new String(chars, position, length));
+        }
+        position = end;
+        return true;
+    }
+
+    private static boolean isDigit(char character) {
+        return (char) (character - '0') < 10;
     }
 
     private String cell() throws IOException {
@@ -99,8 +144,14 @@ final class CsvLexer {
     }
 
     private String quotedCell() throws IOException {
-        var cell = new StringBuilder();
-        position++;
+        int start = ++position;
+        while (position < limit && buffer[position] != '"' && buffer[position] > '\r') {
+            position++;
+        }
+        if (position + 1 < limit && buffer[position] == '"' && endsCell(buffer[position + 1])) {
+            return new String(buffer, start, position++ - start);
+        }
+        var cell = new StringBuilder().append(buffer, start, position - start);
         for (int next = take(); next != '"' || peek() == '"'; next = take()) {
             if (next == END) {
                 throw new MisquotedException();
@@ -148,9 +199,14 @@ final class CsvLexer {
 
     private int peek() throws IOException {
         if (position == limit) {
-            limit = Math.max(0, text.read(buffer));
-            position = 0;
+            fill();
         }
         return position < limit ? buffer[position] : END;
+    }
+
+    private void fill() throws IOException {
+        limit = Math.max(0, text.read(buffer, 0, BUFFER));
+        buffer[limit] = 0;
+        position = 0;
     }
 }

@@ -13,7 +13,7 @@ public enum DecimalMark {
     private static final int MAX_CHARS = 100;
 
     /** A double holds every integer of this many digits exactly, so one division rounds correctly. */
-    private static final int EXACT_DIGITS = 15;
+    static final int EXACT_DIGITS = 15;
 
     private static final double[] POWERS_OF_TEN =
             DoubleStream.iterate(1, power -> 10 * power).limit(EXACT_DIGITS + 1).toArray();
@@ -84,6 +84,11 @@ public enum DecimalMark {
         return count == 0
                 ? Double.NaN
                 : (double) (digits * (1 - 2 * start)) / POWERS_OF_TEN[wholeDigits < 0 ? 0 : count - wholeDigits];
+    }
+
+    /** Exact up to {@link #EXACT_DIGITS}. */
+    static double powerOfTen(int exponent) {
+        return POWERS_OF_TEN[exponent];
     }
 
     private static boolean isLastGroup(String cell, int index) {

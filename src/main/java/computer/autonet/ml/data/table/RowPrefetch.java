@@ -16,7 +16,8 @@ final class RowPrefetch {
     /** Both batches then stay in the processor's cache. */
     private static final int BATCH_BYTES = 1 << 20;
 
-    private static final int BYTES_PER_CELL = 56;
+    private static final int BYTES_PER_CELL = 72;
+    private static final int BYTES_PER_DECIMAL = 16;
     private static final Executor THREADS = Executors.newCachedThreadPool(DaemonThreads.named("autonet-reader"));
 
     /** Gives the next row; empty at the end. */
@@ -47,6 +48,18 @@ final class RowPrefetch {
         }
     }
 
+    private static long bytes(TableRow row) {
+        List<String> cells = row.originals();
+        // A blank line has no cells.
+        long bytes = BYTES_PER_CELL;
+        for (int i = 0; i < cells.size(); i++) {
+            bytes += row.isDecimal(i)
+                    ? BYTES_PER_DECIMAL
+                    : BYTES_PER_CELL + cells.get(i).length();
+        }
+        return bytes;
+    }
+
     private static Batch read(Source source) {
         List<TableRow> rows = new ArrayList<>();
         try {
@@ -56,11 +69,7 @@ final class RowPrefetch {
                     return new Batch(rows, () -> false, false);
                 }
                 rows.add(row.get());
-                // A blank line has no cells.
-                bytes += BYTES_PER_CELL;
-                for (String cell : row.get().originals()) {
-                    bytes += BYTES_PER_CELL + cell.length();
-                }
+                bytes += bytes(row.get());
             }
             return new Batch(rows, () -> true, true);
         } catch (IOException | RuntimeException e) {

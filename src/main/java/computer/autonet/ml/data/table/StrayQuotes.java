@@ -31,8 +31,8 @@ final class StrayQuotes {
 
     /** The number of line breaks in a row's cells if most of the lines after them have a row's width; otherwise 0. */
     static int swallowedLines(TableRow row, char delimiter) {
-        for (String cell : row.cells()) {
-            if (cell.indexOf('\n') >= 0) {
+        for (int i = 0, width = row.cells().size(); i < width; i++) {
+            if (!row.isDecimal(i) && row.cell(i).indexOf('\n') >= 0) {
                 List<String> lines = row.cells().stream()
                         .map(each -> each.contains("\n") ? each : each.replace(delimiter, ' '))
                         .collect(Collectors.joining(String.valueOf(delimiter)))

@@ -1,6 +1,5 @@
 package computer.autonet.ml.data.table;
 
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -13,16 +12,9 @@ import java.util.stream.IntStream;
  */
 public record TableRow(long line, List<String> cells, List<CellType> types, List<String> originals) {
     /** A row of untyped cells, which are cleaned here. */
-    static TableRow cleaned(long line, String[] originals) {
-        String[] cells = new String[originals.length];
-        for (int i = 0; i < cells.length; i++) {
-            cells[i] = Cells.clean(originals[i]);
-        }
+    static TableRow cleaned(long line, CsvCells originals) {
         return new TableRow(
-                line,
-                Arrays.asList(cells),
-                Collections.nCopies(cells.length, CellType.UNTYPED),
-                Arrays.asList(originals));
+                line, originals.cleaned(), Collections.nCopies(originals.size(), CellType.UNTYPED), originals);
     }
 
     /** A row of untyped cells. */
@@ -36,6 +28,31 @@ public record TableRow(long line, List<String> cells, List<CellType> types, List
 
     public String cell(int column) {
         return cells.get(column);
+    }
+
+    /**
+     * The value of an untyped cell such as {@code -12.50} or {@code 7}, read with a decimal point: digits without padding or groups, and
+     * no negative zero. It saves spelling and parsing the cell. NaN says nothing about the cell, which may be such a number too.
+     */
+    public double decimal(int column) {
+        return cells instanceof CsvCells lexed ? lexed.decimal(column) : Double.NaN;
+    }
+
+    /** Whether {@link #decimal} knows the cell. */
+    public boolean isDecimal(int column) {
+        return !Double.isNaN(decimal(column));
+    }
+
+    /** The number of digits after the point of a cell that {@link #isDecimal}. */
+    public int scale(int column) {
+        return ((CsvCells) cells).scale(column);
+    }
+
+    /** The hash code of {@link #cell}. */
+    public int cellHash(int column) {
+        return isDecimal(column)
+                ? ((CsvCells) cells).textHash(column)
+                : cell(column).hashCode();
     }
 
     /** Cut to {@code width}, or padded with null cells. */
@@ -63,7 +80,7 @@ public record TableRow(long line, List<String> cells, List<CellType> types, List
     /** The number of cells without the empty ones at the end. */
     int usedWidth() {
         int width = cells.size();
-        while (width > 0 && cells.get(width - 1).isEmpty()) {
+        while (width > 0 && !isDecimal(width - 1) && cells.get(width - 1).isEmpty()) {
             width--;
         }
         return width;

@@ -7,7 +7,6 @@ import computer.autonet.support.ProgressMeter;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
-import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,6 +15,8 @@ import java.util.concurrent.atomic.AtomicLong;
 final class TableText extends Reader {
     /** An unpaired surrogate, which no valid input decodes to, marks undecodable bytes so that their line is known. */
     private static final char UNDECODABLE = (char) 0xDC00;
+
+    private static final int SAMPLE_PIECE = 1 << 13;
 
     /** What is kept of the characters that only a file's layout usually needs. A byte order mark at the very start never is. */
     enum Kept {
@@ -71,12 +72,16 @@ final class TableText extends Reader {
 
     /** The start of the text, long enough to hold one row of any permitted size. */
     String sample() throws IOException {
-        CharBuffer sample = CharBuffer.allocate(DataLimits.MAX_ROW_CHARS);
-        int count = 0;
-        while (count >= 0 && sample.hasRemaining()) {
-            count = read(sample);
+        var sample = new StringBuilder();
+        char[] piece = new char[SAMPLE_PIECE];
+        while (sample.length() < DataLimits.MAX_ROW_CHARS) {
+            int count = read(piece, 0, Math.min(piece.length, DataLimits.MAX_ROW_CHARS - sample.length()));
+            if (count < 0) {
+                break;
+            }
+            sample.append(piece, 0, count);
         }
-        return sample.flip().toString();
+        return sample.toString();
     }
 
     /** Restarts the count for the row size limit. */
@@ -110,12 +115,17 @@ final class TableText extends Reader {
     private int normalize(char[] text, int offset, int count) {
         int end = offset;
         for (int i = offset; i < offset + count; i++) {
-            char c = text[i];
-            if (c > '\r' && c < UNDECODABLE) {
-                text[end++] = c;
-                previous = c;
+            int ordinary = countOrdinary(text, i, offset + count);
+            if (ordinary > 0) {
+                if (end < i) {
+                    System.arraycopy(text, i, text, end, ordinary);
+                }
+                end += ordinary;
+                previous = text[end - 1];
+                i += ordinary - 1;
                 continue;
             }
+            char c = text[i];
             if (c == 0 || (c == UNDECODABLE && !Character.isHighSurrogate(previous))) {
                 c = replacement(c);
             }
@@ -130,6 +140,16 @@ final class TableText extends Reader {
             previous = c;
         }
         return end - offset;
+    }
+
+    /** The length of the run of characters from {@code start} on that are kept whatever surrounds them. */
+    private static int countOrdinary(char[] text, int start, int end) {
+        for (int i = start; i < end; i++) {
+            if (text[i] <= '\r' || text[i] >= UNDECODABLE) {
+                return i - start;
+            }
+        }
+        return end - start;
     }
 
     /** Throws, unless no row may stop the reader. */

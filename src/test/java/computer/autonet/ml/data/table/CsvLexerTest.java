@@ -19,6 +19,10 @@ class CsvLexerTest {
     private static final List<String> PIECES = List.of(
             "a",
             "1.5",
+            "0",
+            "-",
+            ".",
+            "1234567",
             "é",
             ",",
             ",",
@@ -63,7 +67,7 @@ class CsvLexerTest {
         long line = 1;
         try {
             for (var cells = lexer.next(); cells.isPresent(); cells = lexer.next()) {
-                found.add(List.of(line, cells.get().length == 0 ? List.of("") : List.of(cells.get())));
+                found.add(List.of(line, cells.get().isEmpty() ? List.of("") : List.copyOf(cells.get())));
                 line = lexer.line();
             }
         } catch (CsvLexer.MisquotedException e) {

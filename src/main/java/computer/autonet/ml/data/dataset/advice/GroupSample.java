@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.dataset.advice;
 
 import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.data.table.TableRow;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,14 +27,14 @@ final class GroupSample {
         this.capacity = capacity;
     }
 
-    void add(String cell, ProbeRow row) {
-        long key = ProbeRow.mix(cell.hashCode());
+    void add(TableRow source, int column, ProbeRow row) {
+        long key = ProbeRow.mix(source.cellHash(column));
         if (key >= threshold) {
             return;
         }
         List<ProbeRow> rows = groups.get(key);
         if (rows == null) {
-            if (Cells.isMissing(cell)) {
+            if (Cells.isMissing(source.cell(column))) {
                 return;
             }
             rows = new ArrayList<>(1);

@@ -77,7 +77,7 @@ public final class SplitProbe {
         var row = new ProbeRow(layout, ByteBuffer.wrap(record));
         if (knownGroups.isEmpty()) {
             for (Column column : columns) {
-                column.groups().add(source.cell(column.index()), row);
+                column.groups().add(source, column.index(), row);
             }
         }
         if (lowest.size() < MAX_ROWS || row.hash < lowest.lastKey()) {

@@ -1,17 +1,11 @@
 package computer.autonet.ml.data.dataset.split;
 
-import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.SpoolFile;
-import java.io.BufferedInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
@@ -19,13 +13,12 @@ import java.util.function.Consumer;
 public final class ExternalSort {
 
     private static final int BUFFER = 1 << 16;
-    private static final int END = -1;
 
     private final SpoolFile spool;
     private final long memory;
 
-    /** The start of each run in the spool. */
-    private final List<Long> runs = new ArrayList<>();
+    /** The end of each run in the spool. */
+    private final List<Long> runEnds = new ArrayList<>();
 
     private SortBuffer pending;
 
@@ -43,45 +36,68 @@ public final class ExternalSort {
     }
 
     private void spill() {
-        runs.add(spool.size());
         pending.drainTo(spool);
-        spool.append(ByteBuffer.allocate(Integer.BYTES).putInt(END).array());
+        runEnds.add(spool.size());
     }
 
     /** Passes on all records in order, and forgets them. */
     public void drain(Consumer<byte[]> sink) {
         forEach(sink);
         spool.clear();
-        runs.clear();
+        runEnds.clear();
     }
 
     /** Passes on all records in order, and keeps them for another pass. */
     void forEach(Consumer<byte[]> sink) {
         spill();
         pending = new SortBuffer(memory);
-        try {
-            merge(sink);
-        } catch (IOException e) {
-            throw DataException.scratchFailed(e);
-        }
-    }
-
-    private void merge(Consumer<byte[]> sink) throws IOException {
-        var heads =
-                new PriorityQueue<Map.Entry<byte[], InputStream>>(Map.Entry.comparingByKey(Arrays::compareUnsigned));
-        for (long run : runs) {
-            next(new BufferedInputStream(spool.from(run), BUFFER)).ifPresent(heads::add);
+        var heads = new PriorityQueue<Run>((a, b) -> Arrays.compareUnsigned(a.head, b.head));
+        long start = 0;
+        for (long end : runEnds) {
+            var run = new Run(start, end);
+            if (run.advance()) {
+                heads.add(run);
+            }
+            start = end;
         }
         while (!heads.isEmpty()) {
-            var head = heads.remove();
-            sink.accept(head.getKey());
-            next(head.getValue()).ifPresent(heads::add);
+            Run run = heads.remove();
+            sink.accept(run.head);
+            if (run.advance()) {
+                heads.add(run);
+            }
         }
     }
 
-    private static Optional<Map.Entry<byte[], InputStream>> next(InputStream in) throws IOException {
-        // DataInputStream.readInt would take the stream's lock for each byte.
-        int length = ByteBuffer.wrap(in.readNBytes(Integer.BYTES)).getInt();
-        return length == END ? Optional.empty() : Optional.of(Map.entry(in.readNBytes(length), in));
+    /** Reads the records of one run, each after its length. */
+    private final class Run {
+        private final long end;
+        private long position;
+        private ByteBuffer buffer = ByteBuffer.allocate(0);
+        private byte[] head = {};
+
+        Run(long start, long end) {
+            this.position = start;
+            this.end = end;
+        }
+
+        /** Makes the next record the head, if there is one. */
+        boolean advance() {
+            if (position == end) {
+                return false;
+            }
+            head = new byte[take(Integer.BYTES).getInt()];
+            take(head.length).get(head);
+            return true;
+        }
+
+        /** A buffer that starts with the next {@code length} bytes. */
+        private ByteBuffer take(int length) {
+            if (buffer.remaining() < length) {
+                buffer = spool.read(position, (int) Math.min(Math.max(length, BUFFER), end - position));
+            }
+            position += length;
+            return buffer;
+        }
     }
 }
