@@ -87,6 +87,8 @@ def measure(tables: Path, checkout: Path) -> dict[str, float]:
     # Builds and archives classes now, instead of in the timed run.
     run(tables, launcher, "--version")
     build = (checkout / "target/run/newest").read_text().strip()
+    # Likewise, Python compiles its modules now.
+    run(tables, sys.executable, "-c", "import runpy, sys; runpy.run_path(sys.argv[1])", peer)
     arguments = ("train", "train.csv", "--label=label", "--test=test.csv", "--model=auto", "--json")
     ours = train(tables, f"autonet-{build}", launcher, *arguments)
     theirs = train(tables, f"lightgbm-{digest(peer)}", sys.executable, peer)
@@ -106,6 +108,8 @@ def main() -> None:
     options = parser.parse_args()
     if unknown := set(options.tables) - set(ROWS):
         parser.error(f"there is no table {', '.join(unknown)}; choose from {', '.join(ROWS)}")
+    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
+    os.environ.setdefault("PYTHONPYCACHEPREFIX", str(options.folder.resolve() / "bytecode"))
     results = {}
     for name in options.tables or ROWS:
         rows = round(ROWS[name] * options.scale)

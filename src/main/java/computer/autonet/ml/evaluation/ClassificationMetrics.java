@@ -36,6 +36,11 @@ public final class ClassificationMetrics extends HeldOutMetrics {
 
     private final ReservoirSample<PredictedValue> sample = new ReservoirSample<>(CalibrationBin.MAX_SAMPLE);
 
+    /** Of the first {@link #aucCount} examples. Each report asks for it, and it takes a sort. */
+    private Optional<Double> auc = Optional.empty();
+
+    private long aucCount;
+
     ClassificationMetrics(int classCount) {
         this.classCount = classCount;
         this.classes = IntStream.range(0, classCount).mapToObj(ClassCounts::new).toList();
@@ -142,7 +147,15 @@ public final class ClassificationMetrics extends HeldOutMetrics {
     }
 
     /** The area under the ROC curve, in which ties count half. Empty unless there are two classes, both with examples. */
-    public Optional<Double> auc() {
+    public synchronized Optional<Double> auc() {
+        if (aucCount != count()) {
+            auc = measureAuc();
+            aucCount = count();
+        }
+        return auc;
+    }
+
+    private Optional<Double> measureAuc() {
         List<PredictedValue> negatives = sortedByProbability(0);
         List<PredictedValue> positives = sortedByProbability(1);
         if (negatives.isEmpty() || positives.isEmpty()) {

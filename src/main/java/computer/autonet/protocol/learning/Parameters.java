@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
 /** All trainable numbers of a model as one immutable run of finite float32, with one byte form (LEARN-01). */
 public final class Parameters {
@@ -22,6 +23,9 @@ public final class Parameters {
     }
 
     private final float[] values;
+
+    /** A round asks for it many times. */
+    private volatile @Nullable BlobId id;
 
     private Parameters(float[] values) {
         this.values = values;
@@ -86,7 +90,12 @@ public final class Parameters {
 
     /** The id of the canonical bytes: what a certificate names. */
     public BlobId id() {
-        return BlobId.of(encode());
+        BlobId known = id;
+        if (known == null) {
+            known = BlobId.of(encode());
+            id = known;
+        }
+        return known;
     }
 
     /** WORK-21: whether none is so large that a training from here may overflow. An average of such models is one, too. */

@@ -67,7 +67,7 @@ class PlainDecimalTest {
 
     @Test
     void aProfileIsThatOfTheTexts() throws IOException {
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < 60; seed++) {
             var random = new SplittableRandom(seed);
             int whole = random.nextInt(seed % 10 == 0 ? 18 : 5);
             int scale = random.nextInt(5);

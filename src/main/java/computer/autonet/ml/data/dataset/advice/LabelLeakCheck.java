@@ -3,12 +3,9 @@ package computer.autonet.ml.data.dataset.advice;
 import computer.autonet.ml.data.table.TableFile;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Finds columns that predict the label almost perfectly on their own, in a sample of the rows. A category or a frequent number
@@ -31,6 +28,10 @@ public final class LabelLeakCheck {
 
     /** The same for the error in a column's gaps. */
     private static final double MAX_GAP_ERROR = 0.25;
+
+    /** The labels of the sampled rows with one value. */
+    @SuppressWarnings("ArrayRecordComponent") // No two groups of a column have the same value.
+    private record Group(float value, float[] labels, float typical) {}
 
     private final RecordLayout layout;
     private final int classes;
@@ -66,86 +67,111 @@ public final class LabelLeakCheck {
         if (layout.inputs().isEmpty() || layout.columns() < 2 || sample.size() < MIN_ROWS) {
             return List.of();
         }
-        List<Float> labels = sample.stream().map(layout::label).toList();
+        float[] labels = new float[sample.size()];
+        for (int row = 0; row < labels.length; row++) {
+            labels[row] = layout.label(sample.get(row));
+        }
         float constant = typical(labels);
         double baseline = error(labels, constant, constant);
         if (classes > 0 && baseline < MIN_MINORITY) {
             return List.of();
         }
         return layout.inputs().stream()
-                .filter(input -> leaks(input, constant, baseline))
+                .filter(input -> leaks(input, labels, constant, baseline))
                 .map(RecordInput::column)
                 .distinct()
                 .toList();
     }
 
-    private boolean leaks(RecordInput input, float constant, double baseline) {
-        SortedMap<Float, List<Float>> byValue = new TreeMap<>();
-        for (ByteBuffer record : sample) {
-            byValue.computeIfAbsent(input.read(record), first -> new ArrayList<>())
-                    .add(layout.label(record));
-        }
+    private boolean leaks(RecordInput input, float[] labels, float constant, double baseline) {
+        List<Group> groups = byValue(input, labels);
         boolean numeric = input.kind() != RecordInput.Kind.CATEGORY;
         double tolerated = baseline * (classes > 0 ? MAX_CLASS_ERROR : MAX_NUMBER_ERROR);
-        double error = featureError(byValue, numeric, constant);
+        double error = featureError(groups, numeric, constant);
         if (error < tolerated) {
             return true;
         }
         if (error > 2 * MAX_GAP_ERROR * baseline || (classes > 0 && baseline < MIN_ROWS)) {
             return false;
         }
-        List<Float> gaps =
-                byValue.remove(byValue.containsKey(input.missing()) ? input.missing() : defaultValue(byValue));
+        // Without missing cells, the value of most rows may stand for them, such as a refund of 0.
+        Group gaps = groups.stream()
+                .filter(group -> Float.compare(group.value, input.missing()) == 0)
+                .findFirst()
+                .or(() -> groups.stream()
+                        .filter(group -> 2 * group.labels.length > labels.length)
+                        .findFirst())
+                .orElse(null);
         if (gaps == null) {
             return false;
         }
-        float usual = typical(gaps);
-        return error(gaps, usual, usual) < MAX_GAP_ERROR * baseline
-                && featureError(byValue, numeric, constant) < tolerated;
+        groups.remove(gaps);
+        return error(gaps.labels, gaps.typical, gaps.typical) < MAX_GAP_ERROR * baseline
+                && featureError(groups, numeric, constant) < tolerated;
     }
 
-    /** The value of most rows, such as a refund of 0; NaN if there is none. */
-    private float defaultValue(Map<Float, List<Float>> byValue) {
-        return byValue.entrySet().stream()
-                .filter(value -> 2 * value.getValue().size() > sample.size())
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElse(Float.NaN);
+    /** In ascending order of the input's values. Each group's labels keep the sample's order. */
+    private List<Group> byValue(RecordInput input, float[] labels) {
+        long[] order = new long[labels.length];
+        for (int row = 0; row < order.length; row++) {
+            int bits = Float.floatToIntBits(input.read(sample.get(row)));
+            order[row] = (long) (bits ^ ((bits >> 31) >>> 1)) << 32 | row;
+        }
+        Arrays.sort(order);
+        List<Group> groups = new ArrayList<>();
+        for (int start = 0, end = 0; start < order.length; start = end) {
+            while (end < order.length && order[end] >> 32 == order[start] >> 32) {
+                end++;
+            }
+            float[] own = new float[end - start];
+            for (int i = 0; i < own.length; i++) {
+                own[i] = labels[(int) order[start + i]];
+            }
+            groups.add(new Group(input.read(sample.get((int) order[start])), own, typical(own)));
+        }
+        return groups;
     }
 
-    private double featureError(SortedMap<Float, List<Float>> byValue, boolean numeric, float constant) {
-        List<List<Float>> groups = List.copyOf(byValue.values());
-        List<Float> typical = groups.stream().map(this::typical).toList();
+    private double featureError(List<Group> groups, boolean numeric, float constant) {
         boolean codes = !numeric || groups.size() <= classes;
         double error = 0;
         for (int i = 0; i < groups.size(); i++) {
-            List<Float> labels = groups.get(i);
-            if (codes || labels.size() >= FREQUENT_SHARE * sample.size()) {
-                float guess = labels.size() > 1 ? typical.get(i) : constant;
+            float[] labels = groups.get(i).labels;
+            if (codes || labels.length >= FREQUENT_SHARE * sample.size()) {
+                float guess = labels.length > 1 ? groups.get(i).typical : constant;
                 error += error(labels, guess, guess);
             } else {
-                error +=
-                        error(labels, typical.get(Math.max(0, i - 1)), typical.get(Math.min(groups.size() - 1, i + 1)));
+                error += error(
+                        labels,
+                        groups.get(Math.max(0, i - 1)).typical,
+                        groups.get(Math.min(groups.size() - 1, i + 1)).typical);
             }
         }
         return error;
     }
 
-    /** The most frequent class, or the median number. */
-    private float typical(List<Float> labels) {
-        if (labels.size() == 1) {
-            return labels.get(0);
+    /** The most frequent class, which is the first in a tie, or the median number. */
+    private float typical(float[] labels) {
+        if (labels.length == 1) {
+            return labels[0];
         }
+        float[] sorted = labels.clone();
+        Arrays.sort(sorted);
         if (classes == 0) {
-            return labels.stream().sorted().toList().get(labels.size() / 2);
+            return sorted[sorted.length / 2];
         }
-        SortedMap<Float, Integer> counts = new TreeMap<>();
-        labels.forEach(label -> counts.merge(label, 1, Integer::sum));
-        return Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+        float best = sorted[0];
+        for (int i = 1, longest = 1; i < sorted.length; i++) {
+            if (sorted[i] == sorted[i - longest]) {
+                best = sorted[i];
+                longest++;
+            }
+        }
+        return best;
     }
 
     /** How many classes are neither guess, or how far the numbers lie outside the two. */
-    private double error(List<Float> labels, float one, float other) {
+    private double error(float[] labels, float one, float other) {
         double error = 0;
         for (float label : labels) {
             if (classes == 0) {
