@@ -32,12 +32,12 @@ public final class ChatTokenizer implements AutoCloseable {
     private final SamplingDefaults samplingDefaults;
     private final boolean asksForStartToken;
     private final Map<String, String> namedTokens = new HashMap<>();
+    private final TokenizerLease lease;
     private final HuggingFaceTokenizer tokenizer;
     private final Map<String, ChatTemplate> parsed = new ConcurrentHashMap<>();
 
     /** Takes the preprocessing files of a model that has {@code vocabularySize} embeddings. */
     public ChatTokenizer(Map<String, byte[]> files, int vocabularySize) {
-        this.vocabulary = parse(files, "tokenizer.json", TokenVocabulary::read);
         this.vocabularySize = vocabularySize;
         JsonNode config = parse(files, CONFIG, JSON::readTree);
         JsonNode templates = config.path("chat_template");
@@ -50,8 +50,11 @@ public final class ChatTokenizer implements AutoCloseable {
                     name,
                     config.path(name).path("content").asText(config.path(name).asText("")));
         }
-        this.tokenizer = TextTokenizer.load(
+        this.lease = new TokenizerLease(
                 files.getOrDefault("tokenizer.json", new byte[0]), Map.of("padding", "false", "truncation", "false"));
+        this.vocabulary =
+                lease.part(TokenVocabulary.class, unused -> parse(files, "tokenizer.json", TokenVocabulary::read));
+        this.tokenizer = lease.library();
     }
 
     private static Optional<String> named(JsonNode templates, String name) {
@@ -228,6 +231,6 @@ public final class ChatTokenizer implements AutoCloseable {
 
     @Override
     public void close() {
-        tokenizer.close();
+        lease.close();
     }
 }

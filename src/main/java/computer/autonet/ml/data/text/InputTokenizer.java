@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import ai.djl.huggingface.tokenizers.Encoding;
 import ai.djl.huggingface.tokenizers.jni.CharSpan;
-import computer.autonet.base.Tables;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.port.market.TokenRows;
 import java.util.Arrays;
@@ -52,7 +51,7 @@ public final class InputTokenizer implements AutoCloseable {
 
     private InputTokenizer(SentenceTokenizer sentences, Map<String, byte[]> files) {
         this.sentences = sentences;
-        coverage = new TokenCoverage(sentences.tokenizer(), Tables.at(files, "tokenizer.json"));
+        coverage = new TokenCoverage(sentences.tokenizer());
         prompt = new HeadPrompt(files);
     }
 

@@ -40,6 +40,7 @@ public final class TextTokenizer implements AutoCloseable {
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Tokens(int[] ids, int firstSegment, int ordinary, boolean cut) {}
 
+    private final TokenizerLease lease;
     private final HuggingFaceTokenizer tokenizer;
 
     /** Loads the content of a {@code tokenizer.json}. Its own padding and truncation are overridden. */
@@ -54,7 +55,7 @@ public final class TextTokenizer implements AutoCloseable {
                     "the model reads texts of " + maxTokens + " tokens",
                     "use " + MIN_TOKENS + " to " + limit);
         }
-        tokenizer = load(
+        lease = new TokenizerLease(
                 definition,
                 Map.of(
                         "padding",
@@ -67,6 +68,7 @@ public final class TextTokenizer implements AutoCloseable {
                         Integer.toString(limit),
                         "maxLength",
                         Integer.toString(maxTokens)));
+        tokenizer = lease.library();
     }
 
     /** Every tokenizer is created here, so that DJL is offline first. */
@@ -167,6 +169,10 @@ public final class TextTokenizer implements AutoCloseable {
         }
     }
 
+    TokenizerLease lease() {
+        return lease;
+    }
+
     static DataException unusable(Exception cause) {
         return new DataException(
                 Reason.MODEL_MALFORMED,
@@ -177,6 +183,6 @@ public final class TextTokenizer implements AutoCloseable {
 
     @Override
     public void close() {
-        tokenizer.close();
+        lease.close();
     }
 }

@@ -35,15 +35,20 @@ public final class TokenCoverage {
     private long texts;
     private long spelledOut;
 
-    /** @param definition the tokenizer's {@code tokenizer.json} */
-    public TokenCoverage(TextTokenizer tokenizer, byte[] definition) {
+    private record UnknownToken(long id) {}
+
+    public TokenCoverage(TextTokenizer tokenizer) {
         this.tokenizer = tokenizer;
-        try {
-            unknownId = unknownId(definition);
-        } catch (IOException e) {
-            tokenizer.close();
-            throw TextTokenizer.unusable(e);
-        }
+        unknownId = tokenizer
+                .lease()
+                .part(UnknownToken.class, definition -> {
+                    try {
+                        return new UnknownToken(unknownId(definition));
+                    } catch (IOException e) {
+                        throw TextTokenizer.unusable(e);
+                    }
+                })
+                .id();
     }
 
     /** Unigram gives the id, and the other models give the token. */

@@ -2,8 +2,8 @@ package computer.autonet.ml.data.dataset.encode;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.table.TableRow;
+import computer.autonet.ml.data.text.TextTokenizer;
 import computer.autonet.ml.data.text.TokenCoverage;
-import computer.autonet.ml.data.text.TokenizerLease;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.port.training.TrainingColumns;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ public final class InputCheck implements AutoCloseable {
     private final Preprocessing model;
     private final Consumer<String> progress;
     private final Map<String, ColumnCheck> columns = new LinkedHashMap<>();
-    private @Nullable TokenizerLease tokenizer;
+    private @Nullable TextTokenizer tokenizer;
     private boolean textWarnings;
 
     public InputCheck(Map<String, byte[]> files, TrainingColumns training, Consumer<String> progress) {
@@ -87,8 +87,8 @@ public final class InputCheck implements AutoCloseable {
     private Function<String, List<String>> textCheck() {
         Preprocessing.TextInput input = model.input().textPart().orElseThrow();
         byte[] definition = files.getOrDefault(ModelHub.TOKENIZER, new byte[0]);
-        tokenizer = TokenizerLease.of(definition, input.maxTokens());
-        var coverage = new TokenCoverage(tokenizer.tokenizer(), definition);
+        tokenizer = new TextTokenizer(definition, input.maxTokens());
+        var coverage = new TokenCoverage(tokenizer);
         boolean mayBeEmpty = !columns.isEmpty() && model.format(input.column()).optional();
         return text -> {
             if (text.isBlank()) {

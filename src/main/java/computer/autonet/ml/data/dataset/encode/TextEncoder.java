@@ -2,8 +2,8 @@ package computer.autonet.ml.data.dataset.encode;
 
 import computer.autonet.ml.data.dataset.LineTally;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TextInput;
+import computer.autonet.ml.data.text.TextTokenizer;
 import computer.autonet.ml.data.text.TokenCoverage;
-import computer.autonet.ml.data.text.TokenizerLease;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.hub.PretrainedModel;
 import java.nio.ByteBuffer;
@@ -24,7 +24,7 @@ public final class TextEncoder implements AutoCloseable {
     public static final int WORD_CODES = 1 << 20;
     private static final Pattern WORD = Pattern.compile("(?U)\\w+|\\S");
 
-    private final Optional<TokenizerLease> tokenizer;
+    private final Optional<TextTokenizer> tokenizer;
     private final Optional<TokenCoverage> coverage;
     private final int maxTokens;
     private final LineTally cut = new LineTally();
@@ -34,8 +34,8 @@ public final class TextEncoder implements AutoCloseable {
     TextEncoder(Map<String, byte[]> files, TextInput input) {
         this.maxTokens = input.maxTokens();
         byte[] definition = files.getOrDefault(ModelHub.TOKENIZER, new byte[0]);
-        this.tokenizer = definition == WORDS ? Optional.empty() : Optional.of(TokenizerLease.of(definition, maxTokens));
-        this.coverage = tokenizer.map(known -> new TokenCoverage(known.tokenizer(), definition));
+        this.tokenizer = definition == WORDS ? Optional.empty() : Optional.of(new TextTokenizer(definition, maxTokens));
+        this.coverage = tokenizer.map(TokenCoverage::new);
     }
 
     /** The token ids as big-endian ints. */
@@ -53,7 +53,7 @@ public final class TextEncoder implements AutoCloseable {
 
     /** Whether the encoder's tokenizer would cut a text. */
     boolean cuts(String text) {
-        return tokenizer.orElseThrow().tokenizer().encodeWhole(text).isEmpty();
+        return tokenizer.orElseThrow().encodeWhole(text).isEmpty();
     }
 
     private int[] words(String text, long line) {
@@ -94,6 +94,6 @@ public final class TextEncoder implements AutoCloseable {
 
     @Override
     public void close() {
-        tokenizer.ifPresent(TokenizerLease::close);
+        tokenizer.ifPresent(TextTokenizer::close);
     }
 }

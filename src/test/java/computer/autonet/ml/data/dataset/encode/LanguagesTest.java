@@ -8,7 +8,6 @@ import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.SampleFiles;
 import computer.autonet.ml.data.dataset.advice.LanguageSurvey;
 import computer.autonet.ml.data.text.TextLanguage;
-import computer.autonet.ml.data.text.TokenizerLease;
 import computer.autonet.ml.hub.ModelHub;
 import computer.autonet.ml.hub.PretrainedModel;
 import computer.autonet.testkit.LocalModels;
@@ -75,21 +74,6 @@ class LanguagesTest {
     void unknownTokensAreReported(String model) {
         assertThat(warning(model, "good ดีมาก ชอบ อร่อย")).contains("75% of the tokens", PretrainedModel.MULTILINGUAL);
         assertThat(warning(model, "good good 😀")).isEmpty();
-    }
-
-    @Test
-    void aLargeTokenizerIsReusedButNeverShared() throws IOException {
-        byte[] large = SampleFiles.utf8(
-                Files.readString(LocalModels.tinyEncoder(folder).resolve("tokenizer.json")) + " ".repeat(4 << 20));
-        var first = TokenizerLease.of(large, 8);
-        first.close();
-
-        try (var longer = TokenizerLease.of(large, 9);
-                var again = TokenizerLease.of(large, 8);
-                var concurrent = TokenizerLease.of(large, 8)) {
-            assertThat(again).isSameAs(first).isNotIn(longer, concurrent);
-            assertThat(again.tokenizer().encode("good")).containsExactly(1, 3, 2);
-        }
     }
 
     @Test
