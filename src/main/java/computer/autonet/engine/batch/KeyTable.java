@@ -1,11 +1,12 @@
 package computer.autonet.engine.batch;
 
+import computer.autonet.port.file.PrivateFolder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,8 @@ final class KeyTable implements Closeable {
 
     private record Slot(long index, long value) {}
 
-    private final RandomAccessFile file;
+    private final @Nullable PrivateFolder folder;
+    private @Nullable RandomAccessFile file;
 
     /** The slots, unless they are in the file. */
     private final long @Nullable [] memory;
@@ -35,13 +37,22 @@ final class KeyTable implements Closeable {
     private final BitSet filter;
 
     /** It takes up to {@code capacity} names. */
-    KeyTable(Path path, long capacity, int heapBytes) throws IOException {
+    KeyTable(long capacity, int heapBytes) throws IOException {
         slots = 2 * capacity + 1;
         memory = slots * SLOT_BYTES <= heapBytes ? new long[(int) slots * SLOT_LONGS] : null;
         filterBits = (int) Math.min(MAX_FILTER_BITS, 64 * slots);
         filter = new BitSet(memory == null ? filterBits : 0);
-        file = new RandomAccessFile(path.toFile(), "rw");
-        file.setLength(memory == null ? slots * SLOT_BYTES : 0);
+        folder = memory == null ? PrivateFolder.temporary() : null;
+    }
+
+    private RandomAccessFile seek(long index) throws IOException {
+        if (file == null) {
+            file = new RandomAccessFile(
+                    Objects.requireNonNull(folder).path().resolve("keys").toFile(), "rw");
+            file.setLength(slots * SLOT_BYTES);
+        }
+        file.seek(index * SLOT_BYTES);
+        return file;
     }
 
     long get(AnswerKey.Name name) throws IOException {
@@ -59,8 +70,7 @@ final class KeyTable implements Closeable {
         }
         ByteBuffer slot = ByteBuffer.allocate(SLOT_BYTES);
         name.write(slot);
-        file.seek(index * SLOT_BYTES);
-        file.write(slot.putLong(value).array());
+        seek(index).write(slot.putLong(value).array());
         filter.set(Math.floorMod(name.low(), filterBits));
     }
 
@@ -79,8 +89,7 @@ final class KeyTable implements Closeable {
 
     private long[] read(long index) throws IOException {
         byte[] bytes = new byte[(int) Math.min(SLOTS_PER_READ, slots - index) * SLOT_BYTES];
-        file.seek(index * SLOT_BYTES);
-        file.readFully(bytes);
+        seek(index).readFully(bytes);
         long[] longs = new long[bytes.length / Long.BYTES];
         ByteBuffer.wrap(bytes).asLongBuffer().get(longs);
         return longs;
@@ -88,6 +97,10 @@ final class KeyTable implements Closeable {
 
     @Override
     public void close() throws IOException {
-        file.close();
+        try (folder) {
+            if (file != null) {
+                file.close();
+            }
+        }
     }
 }

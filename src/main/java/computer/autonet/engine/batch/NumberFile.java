@@ -1,11 +1,8 @@
 package computer.autonet.engine.batch;
 
-import java.io.BufferedOutputStream;
+import computer.autonet.port.file.SpillFile;
 import java.io.Closeable;
-import java.io.DataOutputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
@@ -13,41 +10,36 @@ import java.nio.file.Path;
 final class NumberFile implements Closeable {
     private static final int WINDOW = 512;
 
-    private final Path path;
-    private final DataOutputStream out;
-    private final RandomAccessFile in;
+    private final SpillFile file;
     private ByteBuffer window = ByteBuffer.allocate(0);
     private long windowStart;
-    private long size;
+
+    /** A temporary one. */
+    NumberFile() {
+        file = new SpillFile();
+    }
 
     /** Opens or creates the file. */
     NumberFile(Path path) throws IOException {
-        this.path = path;
-        out = new DataOutputStream(new BufferedOutputStream(new FileOutputStream(path.toFile(), true)));
-        in = new RandomAccessFile(path.toFile(), "r");
-        size = in.length() / Long.BYTES;
+        file = new SpillFile(path);
     }
 
     long size() {
-        return size;
+        return file.size() / Long.BYTES;
     }
 
     void add(long number) throws IOException {
-        out.writeLong(number);
-        size++;
+        file.append(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
     }
 
     long get(long index) {
         if (index < windowStart || index >= windowStart + window.capacity() / Long.BYTES) {
-            byte[] bytes = new byte[Long.BYTES * (int) Math.max(1, Math.min(WINDOW, size - index))];
             try {
-                out.flush();
-                in.seek(index * Long.BYTES);
-                in.readFully(bytes);
+                window =
+                        file.read(index * Long.BYTES, Long.BYTES * (int) Math.max(1, Math.min(WINDOW, size() - index)));
             } catch (IOException e) {
-                throw RecordBytes.failure(path, e);
+                throw RecordBytes.failure(file.path(), e);
             }
-            window = ByteBuffer.wrap(bytes);
             windowStart = index;
         }
         return window.getLong(Long.BYTES * (int) (index - windowStart));
@@ -55,8 +47,6 @@ final class NumberFile implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (in) {
-            out.close();
-        }
+        file.close();
     }
 }

@@ -1,7 +1,7 @@
 package computer.autonet.engine.batch;
 
 import computer.autonet.base.Hash;
-import computer.autonet.port.file.PrivateFolder;
+import computer.autonet.support.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,9 +61,8 @@ public final class RowPlan implements AutoCloseable {
     private final RowSpool all;
     private final AnswerCache cache;
     private final long[] sampledRows;
-    private final PrivateFolder folder;
-    private final NumberFile states;
-    private final NumberFile originals;
+    private final NumberFile states = new NumberFile();
+    private final NumberFile originals = new NumberFile();
     private final Set<Hash> providers = new HashSet<>();
     private final ResultSpool kept = new ResultSpool();
     private final ResultSpool computed = new ResultSpool();
@@ -83,25 +82,22 @@ public final class RowPlan implements AutoCloseable {
         sampledRows = sampled && all.count() >= EarlySample.MIN_JOB_ROWS ? EarlySample.rows(all.count()) : new long[0];
         this.all = all;
         this.cache = cache;
-        try {
-            folder = PrivateFolder.temporary();
-            states = new NumberFile(folder.path().resolve("states"));
-            originals = new NumberFile(folder.path().resolve("originals"));
-        } catch (IOException e) {
-            throw RecordBytes.failure(Path.of(System.getProperty("java.io.tmpdir")), e);
-        }
-        try (var table = new KeyTable(folder.path().resolve("keys"), all.count(), TABLE_HEAP_BYTES);
-                var names = new NumberFile(folder.path().resolve("names"))) {
+        try (var table = new KeyTable(all.count(), TABLE_HEAP_BYTES);
+                var names = new NumberFile()) {
             list(table, fixed, names);
             search(table);
             assign(table, names);
         } catch (IOException e) {
             close();
-            throw RecordBytes.failure(folder.path(), e);
+            throw failure(e);
         } catch (RuntimeException e) {
             close();
             throw e;
         }
+    }
+
+    private static UserError failure(IOException cause) {
+        return RecordBytes.failure(Path.of(System.getProperty("java.io.tmpdir")), cause);
     }
 
     private AnswerKey.Name name(BatchRow row) {
@@ -320,8 +316,7 @@ public final class RowPlan implements AutoCloseable {
     @Override
     public void close() {
         RowSpool copy = selected;
-        try (folder;
-                states;
+        try (states;
                 originals;
                 kept;
                 computed) {
@@ -329,7 +324,7 @@ public final class RowPlan implements AutoCloseable {
                 copy.close();
             }
         } catch (IOException e) {
-            throw RecordBytes.failure(folder.path(), e);
+            throw failure(e);
         }
     }
 }

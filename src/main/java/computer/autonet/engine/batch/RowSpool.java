@@ -2,22 +2,16 @@ package computer.autonet.engine.batch;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
-import computer.autonet.port.file.PrivateFolder;
-import java.io.BufferedOutputStream;
-import java.io.Closeable;
-import java.io.FileOutputStream;
+import computer.autonet.port.file.SpillFile;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A job's rows in private temporary files, because they may exceed the heap. Thread-safe. */
+/** A job's rows. Unless they are few, they are in private temporary files, because they may exceed the heap. Thread-safe. */
 public final class RowSpool implements RowSizes, Iterable<BatchRow>, AutoCloseable {
     /** Allows for the separator or the length that a format adds to a row. */
     private static final int FRAME_BYTES = 8;
@@ -31,41 +25,12 @@ public final class RowSpool implements RowSizes, Iterable<BatchRow>, AutoCloseab
         static final Totals ZERO = new Totals(0, 0, 0, 0);
     }
 
-    /** Uses no channel, which the interrupt of one reader would close for all. */
-    private static final class AppendedFile implements Closeable {
-        private final OutputStream out;
-        private final RandomAccessFile in;
-
-        AppendedFile(Path path) throws IOException {
-            out = new BufferedOutputStream(new FileOutputStream(path.toFile()), 1 << 16);
-            in = new RandomAccessFile(path.toFile(), "r");
-        }
-
-        @Override
-        public void close() throws IOException {
-            try (in) {
-                out.close();
-            }
-        }
-    }
-
-    private final PrivateFolder folder;
-    private final AppendedFile data;
-    private final AppendedFile index;
+    private final SpillFile data = new SpillFile();
+    private final SpillFile index = new SpillFile();
     private final MessageDigest inputs = Hash.sha256();
     private Totals totals = Totals.ZERO;
     private long count;
     private @Nullable Hash digest;
-
-    public RowSpool() {
-        try {
-            folder = PrivateFolder.temporary();
-            data = new AppendedFile(folder.path().resolve("rows"));
-            index = new AppendedFile(folder.path().resolve("index"));
-        } catch (IOException e) {
-            throw RecordBytes.failure(Path.of(System.getProperty("java.io.tmpdir")), e);
-        }
-    }
 
     public synchronized void add(BatchRow row) {
         int inputBytes = Integer.BYTES + row.input().size();
@@ -83,15 +48,15 @@ public final class RowSpool implements RowSizes, Iterable<BatchRow>, AutoCloseab
                 totals.inputBytes + row.input().size() + FRAME_BYTES,
                 totals.answerBytes + row.answerBytes() + FRAME_BYTES);
         try {
-            data.out.write(stored);
-            index.out.write(ByteBuffer.allocate(TOTALS_BYTES)
+            data.append(stored);
+            index.append(ByteBuffer.allocate(TOTALS_BYTES)
                     .putLong(totals.stored)
                     .putLong(totals.units)
                     .putLong(totals.inputBytes)
                     .putLong(totals.answerBytes)
                     .array());
         } catch (IOException e) {
-            throw RecordBytes.failure(folder.path(), e);
+            throw RecordBytes.failure(data.path(), e);
         }
         count++;
     }
@@ -177,25 +142,20 @@ public final class RowSpool implements RowSizes, Iterable<BatchRow>, AutoCloseab
         return new Totals(entry.getLong(), entry.getLong(), entry.getLong(), entry.getLong());
     }
 
-    private synchronized ByteBuffer load(AppendedFile file, long position, long size) {
-        byte[] bytes = new byte[Math.toIntExact(size)];
+    private synchronized ByteBuffer load(SpillFile file, long position, long size) {
         try {
-            file.out.flush();
-            file.in.seek(position);
-            file.in.readFully(bytes);
+            return file.read(position, Math.toIntExact(size));
         } catch (IOException e) {
-            throw RecordBytes.failure(folder.path(), e);
+            throw RecordBytes.failure(file.path(), e);
         }
-        return ByteBuffer.wrap(bytes);
     }
 
     @Override
     public synchronized void close() {
-        try (folder;
-                data) {
+        try (data) {
             index.close();
         } catch (IOException e) {
-            throw RecordBytes.failure(folder.path(), e);
+            throw RecordBytes.failure(data.path(), e);
         }
     }
 }

@@ -10,28 +10,39 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Numbered temporary files in a {@link PrivateFolder}. */
 public final class ScratchFolder implements AutoCloseable {
     private static final String UNPACKED = ".autonet-unpacked";
 
-    private final PrivateFolder folder;
+    private final Path parent;
     private final List<SpoolFile> spools = new ArrayList<>();
+    private @Nullable PrivateFolder folder;
     private int files;
 
-    private ScratchFolder(PrivateFolder folder) {
-        this.folder = folder;
+    private ScratchFolder(Path parent) {
+        this.parent = parent;
     }
 
-    /** A folder in {@code java.io.tmpdir}. */
+    /** A folder in {@code java.io.tmpdir}. Most readers need no file, so it is created for the first one. */
     public static ScratchFolder create() {
-        return in(Path.of(System.getProperty("java.io.tmpdir")));
+        return new ScratchFolder(Path.of(System.getProperty("java.io.tmpdir")));
     }
 
     /** A hidden folder in {@code parent}, so that its files can be renamed into {@code parent}. */
     public static ScratchFolder in(Path parent) {
+        var scratch = new ScratchFolder(parent);
+        var unused = scratch.path();
+        return scratch;
+    }
+
+    private synchronized Path path() {
         try {
-            return new ScratchFolder(PrivateFolder.in(parent, ".autonet-"));
+            if (folder == null) {
+                folder = PrivateFolder.in(parent, ".autonet-");
+            }
+            return folder.path();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -46,7 +57,7 @@ public final class ScratchFolder implements AutoCloseable {
 
     /** An unused name in this folder. */
     public Path newPath() {
-        return folder.path().resolve("part-" + files++);
+        return path().resolve("part-" + files++);
     }
 
     /** An unused path for the content of {@code archive}, which {@link #nameOf} calls by the archive's file name. */
@@ -89,7 +100,7 @@ public final class ScratchFolder implements AutoCloseable {
 
     @Override
     public void close() {
-        try (folder) {
+        try (var created = folder) {
             for (SpoolFile spool : spools) {
                 spool.close();
             }

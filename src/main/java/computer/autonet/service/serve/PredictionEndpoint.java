@@ -10,6 +10,7 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.TagSets;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.service.output.ResultSchema;
+import computer.autonet.service.predict.MemoryFiles;
 import computer.autonet.service.predict.Predictor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.HttpCharset;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 
-/** Answers one request to {@code /v1/predict}. Inputs pass through private temporary files, because the data readers take files. */
+/** Answers one request to {@code /v1/predict}. The data readers take files, so rows pass through one in memory, and other inputs through private temporary ones. */
 record PredictionEndpoint(String name, PredictionModel model, ApiResponder responder, List<String> warnings) {
     private static final String KEEP_GOING = "keep_going";
 
@@ -40,13 +41,14 @@ record PredictionEndpoint(String name, PredictionModel model, ApiResponder respo
         boolean keepGoing = fields.flag(KEEP_GOING);
         fields.ignore("user");
         fields.refuseUnread();
-        List<PredictionModel.Batch> batches = read(
-                model.schema().input() instanceof ExampleSchema.Pixels
-                        ? target -> writeImages(inputs, target)
-                        : target -> Files.write(
+        List<PredictionModel.Batch> batches = model.schema().input() instanceof ExampleSchema.Pixels
+                ? read(target -> writeImages(inputs, target), Optional.empty(), keepGoing)
+                : read(
+                        new MemoryFiles().path("input"),
+                        target -> Files.write(
                                 target, inputs.stream().map(this::row).toList()),
-                Optional.empty(),
-                keepGoing);
+                        Optional.empty(),
+                        keepGoing);
         // The readers skip blank rows, which would shift the indices of the answer.
         if (batches.stream().mapToInt(PredictionModel.Batch::size).sum() != inputs.size()) {
             throw ApiError.invalid("input", "free of empty items");
@@ -95,26 +97,30 @@ record PredictionEndpoint(String name, PredictionModel model, ApiResponder respo
 
     private List<PredictionModel.Batch> read(InputWriter writer, Optional<String> charset, boolean keepGoing) {
         try (PrivateFolder folder = PrivateFolder.temporary()) {
-            Path input = folder.path().resolve("input");
+            return read(folder.path().resolve("input"), writer, charset, keepGoing);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private List<PredictionModel.Batch> read(
+            Path input, InputWriter writer, Optional<String> charset, boolean keepGoing) {
+        try {
             writer.write(input);
-            try {
-                return model.reader()
-                        .read(
-                                PredictionModel.body(input)
-                                        .withEncoding(charset)
-                                        .withKeepGoing(keepGoing),
-                                line -> Predictor.warning(line)
-                                        .ifPresent(text -> warnings.add(text.replace(input.toString(), "input"))));
-            } catch (DataFileException e) {
-                throw new ApiError(
-                        400,
-                        "invalid_value",
-                        "input",
-                        (e.problem() + "; " + e.remedy())
-                                .replace(input.toString(), "input")
-                                .replace("--encoding", "the charset of Content-Type")
-                                .replace("--keep-going", KEEP_GOING + "=true"));
-            }
+            return model.reader()
+                    .read(
+                            PredictionModel.body(input).withEncoding(charset).withKeepGoing(keepGoing),
+                            line -> Predictor.warning(line)
+                                    .ifPresent(text -> warnings.add(text.replace(input.toString(), "input"))));
+        } catch (DataFileException e) {
+            throw new ApiError(
+                    400,
+                    "invalid_value",
+                    "input",
+                    (e.problem() + "; " + e.remedy())
+                            .replace(input.toString(), "input")
+                            .replace("--encoding", "the charset of Content-Type")
+                            .replace("--keep-going", KEEP_GOING + "=true"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

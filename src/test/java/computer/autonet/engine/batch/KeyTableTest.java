@@ -3,12 +3,9 @@ package computer.autonet.engine.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,10 +15,10 @@ class KeyTableTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1 << 20})
-    void itIsAMapOnDiskAndOnTheHeap(int heapBytes, @TempDir Path folder) throws IOException {
+    void itIsAMapOnDiskAndOnTheHeap(int heapBytes) throws IOException {
         var random = new SplittableRandom(1);
         Map<AnswerKey.Name, Long> expected = new HashMap<>();
-        try (var table = new KeyTable(folder.resolve("keys"), NAMES, heapBytes)) {
+        try (var table = new KeyTable(NAMES, heapBytes)) {
             for (long value = 1; value <= 5 * NAMES; value++) {
                 // All names start in the last slots, so that probing wraps around.
                 var name = new AnswerKey.Name(-1, random.nextInt(NAMES));
@@ -30,6 +27,5 @@ class KeyTableTest {
                 expected.put(name, value);
             }
         }
-        assertThat(Files.size(folder.resolve("keys")) > 0).isEqualTo(heapBytes == 0);
     }
 }
