@@ -117,8 +117,12 @@ public interface ModelFiles {
 
     /** The implementation on the class path, loaded on demand like the {@link ModelFamily model families} that it uses. */
     static ModelFiles installed() {
-        return ServiceLoader.load(ModelFiles.class, ModelFiles.class.getClassLoader())
-                .findFirst()
-                .orElseThrow();
+        // The search reads every jar.
+        final class Found {
+            static final ModelFiles FILES = ServiceLoader.load(ModelFiles.class, ModelFiles.class.getClassLoader())
+                    .findFirst()
+                    .orElseThrow();
+        }
+        return Found.FILES;
     }
 }

@@ -2,13 +2,17 @@ package computer.autonet.service.predict;
 
 import static computer.autonet.support.JsonMappers.JSON;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.node.DoubleNode;
+import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import computer.autonet.ml.data.Cancellation;
 import java.io.IOException;
-import java.io.Writer;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,10 +41,13 @@ public final class MemoryFiles {
     /** A JSON Lines file with one line for each row. */
     public static Path table(List<? extends Map<String, ?>> rows) throws IOException {
         Path file = new MemoryFiles().path("rows");
-        try (Writer out = Files.newBufferedWriter(file)) {
+        try (JsonGenerator out = JSON.createGenerator(Files.newBufferedWriter(file))) {
+            SerializerProvider serializers = JSON.getSerializerProviderInstance();
+            out.setRootValueSeparator(null);
             for (Map<String, ?> row : rows) {
                 Cancellation.check();
-                out.append(object(row).put(ROW_COLUMN, 1).toString()).append('\n');
+                object(row).put(ROW_COLUMN, 1).serialize(out, serializers);
+                out.writeRaw('\n');
             }
         }
         return file;
@@ -56,6 +63,13 @@ public final class MemoryFiles {
         if (value == null || (value instanceof Number number && Double.isNaN(number.doubleValue()))) {
             return JSON.nullNode();
         }
+        // valueToTree takes many times as long for the usual cells.
+        if (value instanceof Double number) {
+            return DoubleNode.valueOf(number);
+        }
+        if (value instanceof Integer || value instanceof Long) {
+            return LongNode.valueOf(((Number) value).longValue());
+        }
         if (value instanceof Map<?, ?> nested) {
             return object(nested);
         }
@@ -63,6 +77,8 @@ public final class MemoryFiles {
             return JSON.createArrayNode()
                     .addAll(list.stream().map(MemoryFiles::cell).toList());
         }
-        return JSON.valueToTree(value instanceof Number || value instanceof Boolean ? value : value.toString());
+        return value instanceof Number || value instanceof Boolean
+                ? JSON.valueToTree(value)
+                : TextNode.valueOf(value.toString());
     }
 }

@@ -11,12 +11,15 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.NoteTally;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A table of JSON objects, one per line or in one array. An absent key is a missing value. Nested values become columns
@@ -31,6 +34,9 @@ final class JsonTable extends TableFile {
     /** JSON has no durations, so <code>{"$seconds": 90}</code> stands for one. */
     private static final String SECONDS = "$seconds";
 
+    private static final int MAX_HELD_BYTES = 8 << 20;
+    private static final int BYTES_PER_CELL = 64;
+
     private final FieldColumns columns;
     private final Optional<String> rowsKey;
 
@@ -38,6 +44,9 @@ final class JsonTable extends TableFile {
     private final boolean lineByLine;
 
     private boolean discovered;
+
+    /** The rows of a small table, such as a request's, which later passes then need not parse again. */
+    private @Nullable List<TableRow> held;
 
     /** Reads the whole file, because any row can add a column. */
     JsonTable(DataFile file, Set<String> expected) throws IOException {
@@ -101,9 +110,28 @@ final class JsonTable extends TableFile {
     void read(Consumer<TableRow> rows) throws IOException {
         if (lineByLine) {
             readLines(rows);
-        } else {
+        } else if (isRowByRow() || keepsNesting || (discovered && held == null)) {
             readDocument(rows);
+        } else if (held == null) {
+            hold(rows);
+        } else {
+            int width = columns.names().size();
+            held.forEach(row -> rows.accept(row.resized(width)));
         }
+    }
+
+    private void hold(Consumer<TableRow> rows) throws IOException {
+        List<TableRow> all = new ArrayList<>();
+        var bytes = new AtomicLong();
+        readDocument(row -> {
+            if (bytes.get() <= MAX_HELD_BYTES) {
+                bytes.addAndGet(BYTES_PER_CELL);
+                row.originals().forEach(cell -> bytes.addAndGet(BYTES_PER_CELL + 2L * cell.length()));
+                all.add(row);
+            }
+            rows.accept(row);
+        });
+        held = bytes.get() <= MAX_HELD_BYTES ? all : null;
     }
 
     private void readLines(Consumer<TableRow> rows) {
@@ -140,7 +168,7 @@ final class JsonTable extends TableFile {
     }
 
     private TableRow row(JsonParser json, long line) throws IOException {
-        RowBuilder cells = new RowBuilder();
+        RowBuilder cells = new RowBuilder(columns.names().size());
         if (keepsNesting) {
             var values = new NestedValues(json);
             flatten(values, "", cells);

@@ -17,7 +17,10 @@ import computer.autonet.ml.data.dataset.encode.Preprocessing.InputEncoding;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TableInput;
 import computer.autonet.ml.data.dataset.encode.Preprocessing.TextTableInput;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 
 /** The stored form of a {@link Preprocessing}. Its input type tells a reader which features it must support. */
 final class PreprocessingJson {
@@ -45,6 +48,10 @@ final class PreprocessingJson {
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
             .build();
+
+    /** By the identity of a loaded model's file, which each prediction would otherwise parse several times. */
+    @SuppressWarnings("ArrayAsKeyOfSetOrMap")
+    private static final Map<byte[], Preprocessing> PARSED = Collections.synchronizedMap(new WeakHashMap<>());
 
     private PreprocessingJson() {}
 
@@ -82,7 +89,12 @@ final class PreprocessingJson {
         }
     }
 
+    /** The array must not change afterwards. */
     static Preprocessing read(byte[] json) {
+        return PARSED.computeIfAbsent(json, PreprocessingJson::parse);
+    }
+
+    private static Preprocessing parse(byte[] json) {
         try {
             return Optional.ofNullable(JSON.readValue(json, Preprocessing.class))
                     .orElseThrow(() -> new IOException("null"));
