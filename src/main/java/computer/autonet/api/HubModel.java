@@ -3,7 +3,6 @@ package computer.autonet.api;
 import com.fasterxml.jackson.core.type.TypeReference;
 import computer.autonet.ml.inference.EncoderUse;
 import computer.autonet.ml.training.EngineChoice;
-import computer.autonet.port.file.PrivateFolder;
 import computer.autonet.service.batch.CacheSettings;
 import computer.autonet.service.batch.FileRequest;
 import computer.autonet.service.batch.JobModel;
@@ -12,6 +11,7 @@ import computer.autonet.service.predict.PredictionOutput;
 import computer.autonet.service.values.SharedBase;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.support.UserError;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A Hugging Face text model that stays loaded in this JVM, and does the job that its files declare. Threads can share it. Calls
+ * A Hugging Face model that stays loaded in this JVM, and does the job that its files declare. Threads can share it. Calls
  * block and fail as those of {@link Model} do.
  */
 public final class HubModel implements AutoCloseable {
@@ -66,24 +66,30 @@ public final class HubModel implements AutoCloseable {
             return List.of();
         }
         return AutonetException.guard(() -> {
-            try (var scratch = PrivateFolder.temporary()) {
-                Path out = scratch.path().resolve("result.jsonl");
-                Path input = MemoryFiles.table(
-                        texts.stream().map(text -> Map.of(TEXT, text)).toList());
-                var request = new FileRequest(
-                        options.text(TEXT).file(input),
-                        new PredictionOutput(Optional.of(out), false, true, false),
-                        false,
-                        options.prompts(Optional.empty(), List.of(), Optional.empty()),
-                        Optional.empty());
-                var unused = base.run(request, CacheSettings.DEFAULTS.limitedTo(0), line -> {});
-                try (var rows = JsonMappers.JSON
-                        .readerFor(new TypeReference<Map<String, Object>>() {})
-                        .<Map<String, Object>>readValues(out.toFile())) {
-                    return List.copyOf(rows.readAll());
-                }
+            Path out = new MemoryFiles().path("result.jsonl");
+            Path input = MemoryFiles.table(
+                    texts.stream().map(text -> Map.of(TEXT, text)).toList());
+            var request = new FileRequest(
+                    options.text(TEXT).file(input),
+                    new PredictionOutput(Optional.of(out), false, true, false),
+                    false,
+                    options.prompts(Optional.empty(), List.of(), Optional.empty()),
+                    Optional.empty());
+            var unused = base.run(request, CacheSettings.DEFAULTS.limitedTo(0), line -> {});
+            try (var rows = JsonMappers.JSON
+                    .readerFor(new TypeReference<Map<String, Object>>() {})
+                    .<Map<String, Object>>readValues(Files.newInputStream(out))) {
+                return List.copyOf(rows.readAll());
             }
         });
+    }
+
+    /**
+     * Writes the bytes of {@link Autonet#predict} without loading the model again: for pairs, images, documents, choices, a schema or a
+     * file of any size. The options name no model. Their settings for generation apply, and their threads do not.
+     */
+    public InferResult predict(InferOptions job, Consumer<? super Progress> listener) {
+        return new InferCall(job, listener).predict(base);
     }
 
     /** Frees the model. Running calls finish, and later ones throw {@link IllegalStateException}. */

@@ -4,6 +4,7 @@ import computer.autonet.api.report.JobReports;
 import computer.autonet.base.Amount;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.ml.training.EngineChoice;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.service.batch.BatchOrder;
 import computer.autonet.service.batch.BatchPurchase;
 import computer.autonet.service.batch.FileInference;
@@ -15,6 +16,7 @@ import computer.autonet.service.batch.JobModels;
 import computer.autonet.service.batch.JobResult;
 import computer.autonet.service.batch.PurchaseSummary;
 import computer.autonet.service.predict.PredictionOutput;
+import computer.autonet.service.values.SharedBase;
 import computer.autonet.support.Notice;
 import computer.autonet.terminal.Session;
 import java.math.BigDecimal;
@@ -58,6 +60,20 @@ final class InferCall {
 
     InferResult predict() {
         return result(computed());
+    }
+
+    InferResult predict(SharedBase loaded) {
+        return result(call.run(() -> {
+            Quantization wanted = values.predict.quantization();
+            InferOptions.require(
+                    values.model.isEmpty()
+                            && values.predict.computeEngine().equals(EngineChoice.CPU)
+                            && (wanted == Quantization.NONE
+                                    || wanted == loaded.model().quantization()),
+                    "a loaded model keeps its weights, its quantization and the CPU",
+                    "leave out model, quantize, engine and device, or call Autonet.predict");
+            return loaded.run(request(), values.cache, this::progress);
+        }));
     }
 
     InferResult buy() {

@@ -43,6 +43,28 @@ class HubModelTest {
     }
 
     @Test
+    void aJobOnALoadedModelWritesTheBytesOfAutonetPredict() throws IOException {
+        String bert = ByteLevelBert.write(folder.resolve("bert"), 1).toString();
+        Path input = Files.writeString(folder.resolve("texts.csv"), "text\ngood\nbad\n");
+        Path fresh = folder.resolve("fresh.csv");
+        Path loaded = folder.resolve("loaded.csv");
+        Autonet.predict(
+                InferOptions.of(input, fresh).choices("a", "b").cacheGib(0).model(bert), event -> {});
+        InferOptions job = InferOptions.of(input, loaded).choices("a", "b").cacheGib(0);
+
+        try (var model = HubModel.load(bert, PredictOptions.defaults(), event -> {})) {
+            assertThat(model.predict(job, event -> {}).inputs()).isEqualTo(2);
+            assertThat(loaded).hasSameBinaryContentAs(fresh);
+            for (InferOptions other : List.of(
+                    job.model(bert),
+                    job.normalize(false),
+                    job.predict(PredictOptions.defaults().quantize("int8")))) {
+                assertThatThrownBy(() -> model.predict(other, event -> {})).hasMessageStartingWith("OPTIONS_INVALID");
+            }
+        }
+    }
+
+    @Test
     void aLanguageModelAnswersAsGenerateDoes() throws IOException {
         String llama = TinyLlama.write(folder.resolve("llama")).toString();
         PredictOptions brief = PredictOptions.defaults().maxTokens(4);
