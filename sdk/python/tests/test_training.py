@@ -163,6 +163,13 @@ class WithoutProgram(InFolder):
         }
         self.assertEqual(repr({name: [row[name] for row in rows] for name in rows[0]}), repr(expected))
 
+    def test_whole_columns_are_spelled_as_their_cells_are(self):
+        numbers = [1e16, 1e-5, -0.0, -np.inf, 123456.789]
+        texts = ["%s", "\ud800", "", "\u2028", "%"]
+        frame = pd.DataFrame({"100%": numbers, "%s": np.arange(5, dtype="uint8"), "t": pd.Series(texts, dtype=object)})
+        rows = ({"100%": number, "%s": row, "t": texts[row]} for row, number in enumerate(numbers))
+        self.assertEqual(list(json_lines(frame)), [json.dumps(row, separators=(",", ":")) + "\n" for row in rows])
+
     def test_rows_keep_their_order_across_chunks(self):
         frame = pd.DataFrame({"n": range(250_000, 0, -1)})
         self.assertEqual(list(json_lines(frame)), [f'{{"n":{n}}}\n' for n in frame["n"]])
@@ -340,6 +347,11 @@ class OneProgram(InFolder):
         self.refusal("USAGE", first.predict, "/dev/stdin")
         self.refusal("USAGE", first.generate, "a" * connection.MAX_MESSAGE_BYTES)
         self.refusal("COLUMN_UNSUPPORTED", first.predict, frame.assign(x=b"raw"))
+
+        for row in range(3):
+            alone = frame[row : row + 1]
+            pd.testing.assert_frame_equal(first.predict_proba(alone), expected[row : row + 1])
+            self.assertEqual(list(first.report(alone, keep="x")["predictions"][0]["kept"]), ["x"])
 
         second = autonet.train(frame.assign(y=-frame["y"]), label="y", out="frame", **QUICK)
         self.assertGreater((second.predict(frame) == -frame["y"]).mean(), 0.9)

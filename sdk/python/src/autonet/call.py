@@ -32,7 +32,7 @@ class Call:
 
     def __init__(self, program: str, flags: list[str], progress: Listener) -> None:
         self._progress = progress
-        self._written: dict[str, list[str]] = {"out": [], "err": []}
+        self._written: dict[str, list[str]] = {"out": [], "err": [], "result": []}
         self._ended = False
         self._started = False
         self._connection, self._id = acquire(program, flags)
@@ -70,7 +70,7 @@ class Call:
                 continue
             self._ended = event[0] in ("end", "exit")
             match event:
-                case ("out" | "err" as stream, text):
+                case ("out" | "err" | "result" as stream, text):
                     self._written[stream].append(text)
                 case ("line", text):
                     self._progress(Progress("line", text))
@@ -89,7 +89,7 @@ class Call:
                     return event
 
     def text(self, stream: str) -> str:
-        """All that the command wrote to out or err. A surrogate pair may be split between two events."""
+        """All that the command wrote to out, err or its result file. A surrogate pair may be split between two events."""
         text = "".join(self._written[stream])
         return text if text.isascii() else text.encode("utf-16", "surrogatepass").decode("utf-16", "replace")
 

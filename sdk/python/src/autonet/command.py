@@ -34,6 +34,10 @@ class Piped:
     on_request: Mapping[str, Iterable[bytes]] = field(default_factory=dict)
 
 
+# A JSON Lines result that stays in the program's memory, and returns through the pipe.
+RESULT = Piped("result.jsonl", {})
+
+
 def find_program(program: PathLike | None = None) -> str:
     """The path of the launcher: the argument, else AUTONET_PROGRAM, else that of the wheels, else autonet on PATH."""
     named = os.fspath(program or os.environ.get("AUTONET_PROGRAM") or _installed_program() or "autonet")
@@ -111,23 +115,28 @@ def run(
     password: str | None = None,
     outputs: bool = False,
 ) -> dict[str, Any]:
-    """Runs a command with --json, and returns its result. With outputs, predict returns only vectors and warnings."""
+    """Runs a command with --json, and returns its result. With outputs, predict returns only vectors and warnings.
+
+    If the option out is RESULT, the result's "file" is that file's text.
+    """
+    in_memory = options.get("out") is RESULT
     words = [*command.split(), "--json", *_flags(program, command, options), "--", *map(_word, arguments)]
     piped = [value for value in (*arguments, *options.values()) if isinstance(value, Piped)]
     with opened(program, [word for word in map(str.lower, words) if word in ENGINES], progress) as call:
         for argument in piped:
             for name, parts in argument.files.items():
                 call.upload(name, parts)
-        call.send("run", words=words, password=password, outputs=outputs)
+        call.send("run", words=words, password=password, outputs=outputs, result=RESULT.name if in_memory else None)
         while call.receive()[0] == "model":
             for argument in piped:
                 for name, parts in argument.on_request.items():
                     call.upload(name, parts)
             call.send("sent")
     try:
-        return dict(json.loads(call.text("out"), parse_int=float if outputs else None))
+        result = dict(json.loads(call.text("out"), parse_int=float if outputs else None))
     except (TypeError, ValueError):
         raise AutonetError("PROGRAM_FAILED", f"{program} gave no JSON result; check the options") from None
+    return {**result, "file": call.text("result")} if in_memory else result
 
 
 @contextmanager

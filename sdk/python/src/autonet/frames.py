@@ -6,6 +6,7 @@ import math
 import re
 from collections.abc import Iterator
 from decimal import Decimal
+from json.encoder import encode_basestring_ascii
 from typing import Any
 
 import numpy as np
@@ -27,13 +28,12 @@ PADDED_DIGITS = re.compile(r"0\d+")
 def json_lines(frame: pd.DataFrame) -> Iterator[str]:
     """One line per row, in order and without the index."""
     _require_distinct_names(frame)
-    names = [json.dumps(column_name(name)) + ":" for name in frame.columns]
+    names = [json.dumps(column_name(name)).replace("%", "%%") for name in frame.columns]
+    line = "{" + ",".join(name + ":%s" for name in names) + "}\n"
     rows = max(1, CELLS_PER_CHUNK // max(1, len(names)))
     for start in range(0, len(frame), rows):
         chunk = frame.iloc[start : start + rows]
-        columns = [[name + cell for cell in _cells(column)] for name, (_, column) in zip(names, chunk.items())]
-        for row in zip(*columns):
-            yield "{" + ",".join(row) + "}\n"
+        yield from map(line.__mod__, zip(*(_cells(column) for _, column in chunk.items())))
 
 
 def _require_distinct_names(frame: pd.DataFrame) -> None:
@@ -48,12 +48,19 @@ def _require_distinct_names(frame: pd.DataFrame) -> None:
         seen[key] = name
 
 
-def _cells(column: pd.Series) -> list[str]:
+def _cells(column: pd.Series) -> list[Any]:
+    """Values whose str is their JSON. Whole columns are converted where possible, which is several times faster."""
     if isinstance(column.dtype, pd.CategoricalDtype):
         spelled = [*_cells(pd.Series(column.cat.categories)), "null"]
-        return [spelled[code] for code in column.cat.codes]
-    if isinstance(column.dtype, np.dtype) and column.dtype.kind == "f":
-        return [_float(value) for value in column.to_numpy()]
+        return [spelled[code] for code in column.cat.codes.tolist()]
+    if isinstance(column.dtype, np.dtype) and column.dtype.kind in "fiu":
+        values = column.to_numpy()
+        numbers = values.tolist() if values.dtype.kind != "f" or values.itemsize == 8 else list(values)
+        for row in np.flatnonzero(~np.isfinite(values)):
+            numbers[row] = _float(numbers[row])
+        return list(numbers)
+    if isinstance(column.dtype, pd.StringDtype) or pd.api.types.infer_dtype(column, skipna=False) == "string":
+        return [encode_basestring_ascii(text) if isinstance(text, str) else "null" for text in column.tolist()]
     try:
         return ["null" if missing else _cell(value) for value, missing in zip(column.array, column.isna())]
     except TypeError as error:

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Literal, overload
 
 from . import results
-from .command import PathLike, Piped, find_program, run, temporary_folder
+from .command import RESULT, PathLike, Piped, find_program, run, temporary_folder
 from .errors import AutonetError, warn
 from .progress import Listener, listener
 from .values import Inputs, Plain, advising, data_argument, has_index
@@ -18,6 +18,9 @@ if TYPE_CHECKING:
     import pandas as pd
 
     Data = Plain | pd.DataFrame | pd.Series
+
+# A result of more rows passes through a temporary file. Writing that safely takes longer than embedding one text.
+MAX_ROWS_IN_MEMORY = 1000
 
 
 @overload
@@ -160,6 +163,9 @@ class Job:
             raise AutonetError("OPTIONS_INVALID", "receipts are saved beside the result; give out a name with .jsonl")
         if inputs.count == 0:
             return [], {}
+        if self.command == "predict" and inputs.count and inputs.count <= MAX_ROWS_IN_MEMORY and not self.splits():
+            report = self._run(inputs, None, {"out": RESULT})
+            return [json.loads(line) for line in report.pop("file").split("\n")[:-1]], report
         with temporary_folder(self.program, self.progress) as folder:
             file = os.path.join(folder, "result.jsonl")
             report = self._run(inputs, file, {"receipts": False} if self.command == "infer" else {})

@@ -9,7 +9,9 @@ import computer.autonet.service.predict.MemoryFiles;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.terminal.CliException;
 import java.io.IOException;
+import java.io.Reader;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -104,6 +106,15 @@ final class PipeCall {
             throw new CommandLine.TypeConversionException(argument + " is the program's connection to its caller");
         }
         return path;
+    }
+
+    /** Sends a text file that the command has written to memory. */
+    void sendResult(String name) throws IOException {
+        try (Reader text = Files.newBufferedReader(files.path(name));
+                Writer out = replies.writer("result")) {
+            text.transferTo(out);
+        }
+        Files.delete(files.path(name));
     }
 
     /** The folder is deleted when the call is cancelled or the program ends. */

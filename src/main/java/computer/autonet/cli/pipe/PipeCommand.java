@@ -33,7 +33,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /** Parses and runs the command line of one call, with the checks, results and errors of the commands. */
-record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBiFunction<Error, PrintWriter> errors) {
+record PipeCommand(
+        JsonNode request,
+        PipeCall call,
+        LoadedModels models,
+        IdleParsers parsers,
+        ToIntBiFunction<Error, PrintWriter> errors) {
     /** Returns the exit status. */
     int run() {
         try (PrintWriter out = call.replies.writer("out");
@@ -43,13 +48,21 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
                         .valueStream()
                         .map(JsonNode::asText)
                         .toArray(String[]::new);
-                var root = new CommandLine(CommandSpec.create().name("autonet")).addSubcommand(command(words[0]));
-                ClientCommands.shape(root)
+                CommandLine root = parsers.take(
+                                List.of(words),
+                                () -> ClientCommands.shape(
+                                        new CommandLine(CommandSpec.create().name("autonet"))
+                                                .addSubcommand(command(words[0]))))
                         .registerConverter(Path.class, call::path)
                         .setOut(out)
                         .setErr(err)
                         .setExecutionStrategy(this::execute);
-                return ClientCommands.execute(root, words);
+                int status = ClientCommands.execute(root, words);
+                // Other commands keep their call or a password.
+                if (status == 0 && words[0].equals("predict")) {
+                    parsers.offer(List.of(words), root, call.bytes());
+                }
+                return status;
             } catch (Error e) {
                 return errors.applyAsInt(e, err);
             }
@@ -97,6 +110,9 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
                 return infer.call();
             } else {
                 predict(line.getCommand(), line.getOut());
+                if (request.hasNonNull("result")) {
+                    call.sendResult(request.get("result").asText());
+                }
             }
             return 0;
         } catch (Exception e) {
@@ -116,11 +132,13 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
         Path folder = command.folder();
         boolean onDisk = folder.getFileSystem().equals(FileSystems.getDefault());
         LoadedModels.Fetch fetch = onDisk ? () -> {} : call::fetchModel;
-        Optional<SharedBase.Choice> base = command.sharedBase();
         if (request.path("outputs").asBoolean()) {
             command.requirePlainOutputs();
             models.usePredictor(folder, fetch, model -> printOutputs(command, model, out));
-        } else if (!command.hasInput()) {
+            return;
+        }
+        Optional<SharedBase.Choice> base = command.sharedBase();
+        if (!command.hasInput()) {
             models.use(folder, fetch, model -> command.generate(model, options));
         } else if (base.isPresent()) {
             models.useBase(base.get(), new PipedInfer(call)::progress, command::predict);

@@ -36,6 +36,7 @@ public final class PipeServer {
 
     private final Map<Long, PipeCall> calls = new ConcurrentHashMap<>();
     private final LoadedModels models = new LoadedModels(Runtime.getRuntime().maxMemory() / 4);
+    private final IdleParsers parsers = new IdleParsers();
     private final PrintStream out;
     private final ToIntBiFunction<Error, PrintWriter> errors;
 
@@ -136,7 +137,7 @@ public final class PipeServer {
                         Base64.getDecoder().decode(message.required("data").asText()),
                         room());
             case "folder" -> call.createFolder(message.required("parent").asText());
-            case "run" -> call.start(new PipeCommand(message, call, models, errors)::run);
+            case "run" -> call.start(new PipeCommand(message, call, models, parsers, errors)::run);
             case "sent" -> call.modelArrived();
             case "cancel" -> call.cancel();
             default -> throw new IOException("unknown message");
