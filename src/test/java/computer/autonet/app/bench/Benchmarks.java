@@ -55,7 +55,7 @@ import picocli.CommandLine.Parameters;
             "study        a federation's MLP and trees on six tables beside pooled LightGBM; needs the data",
             "explain      SHAP values of trees beside LightGBM's",
             "bounty       pay for data on five sets; needs the data",
-            "python       predict and cross_val_score from Python",
+            "interfaces   each feature through the command, Python, Java and HTTP, beside a peer; needs Linux",
             "install      pip and a first model beside LightGBM's",
             "history      restart, joining, checkpoint, train and backup after 50 and 500 simulated projects",
             "scale        simulated speedup of 4 to 16 solvers and of a search; 5 minutes",
@@ -73,7 +73,7 @@ public final class Benchmarks implements Callable<Integer> {
     }
 
     private List<Benchmark> all() {
-        String divided = Stream.of("train", "scale", "federation", "batch", "gpu", "start")
+        String divided = Stream.of("train", "scale", "federation", "batch", "gpu", "start", "interfaces")
                 .filter(names::contains)
                 .findFirst()
                 .orElse("train");
@@ -91,7 +91,7 @@ public final class Benchmarks implements Callable<Integer> {
                 HeadsBenchmark.HEADS,
                 HeadsBenchmark.EMBEDDINGS,
                 new GpuBenchmark(partsOf.apply("gpu")),
-                new PythonBenchmark(Optional.ofNullable(baseline)),
+                new InterfacesBenchmark(Optional.ofNullable(checkout), partsOf.apply("interfaces")),
                 new InstallBenchmark(),
                 new BatchBenchmark(partsOf.apply("batch")),
                 CampaignBenchmark.HISTORY,
@@ -119,7 +119,7 @@ public final class Benchmarks implements Callable<Integer> {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "For train: measure only these of language, grpo, onnx, vision, trees, encoder, network, small and large. For scale: of search, rounds, steps and curve. For federation: of local, deployed and many. For batch: a job and its workers, such as embed-8 or generate-16. For gpu: of bert, bert-int8, minilm, decoder, lora and peers, and tiny for small models. For start: of small, medium and large.")
+                    "For train: measure only these of language, grpo, onnx, vision, trees, encoder, network, small and large. For scale: of search, rounds, steps and curve. For federation: of local, deployed and many. For batch: a job and its workers, such as embed-8 or generate-16. For gpu: of bert, bert-int8, minilm, decoder, lora and peers, and tiny for small models. For start: of small, medium and large. For interfaces: features, such as predict or embed.")
     private List<String> parts = new ArrayList<>();
 
     @Option(
@@ -130,11 +130,11 @@ public final class Benchmarks implements Callable<Integer> {
     private Path chart;
 
     @Option(
-            names = "--baseline",
+            names = "--checkout",
             paramLabel = "DIR",
-            description = "For python: another checkout to compare with, which runs its own program and SDK.")
+            description = "For interfaces: measure this checkout's program and SDK instead.")
     @Nullable
-    private Path baseline;
+    private Path checkout;
 
     @Mixin
     private final OutputOptions output = new OutputOptions();
@@ -150,12 +150,13 @@ public final class Benchmarks implements Callable<Integer> {
                 && !names.contains("batch")
                 && !names.contains("gpu")
                 && !names.contains("start")
+                && !names.contains("interfaces")
                 && !names.contains("federation")
                 && chosen.stream().noneMatch(TrainingBenchmark.class::isInstance)) {
             throw new UserError("FLAG_INVALID", "--part without train", "add train or scale, or leave it out");
         }
-        if (baseline != null && !names.contains("python")) {
-            throw new UserError("FLAG_INVALID", "--baseline without python", "add python, or leave it out");
+        if (checkout != null && !names.contains("interfaces")) {
+            throw new UserError("FLAG_INVALID", "--checkout without interfaces", "add interfaces, or leave it out");
         }
         if (chart != null) {
             checkChart(chart, chosen);
