@@ -2,11 +2,14 @@ package computer.autonet.ml.model.trees;
 
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.protocol.learning.Tree;
 import computer.autonet.protocol.learning.TreeEnsemble;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Adds the leaves of many trees to the scores of many rows, with the bits of {@link TreeScorer} (TREE-03). A set of 64 rows is one
@@ -63,29 +66,44 @@ final class BitsetScorer {
 
     private BitsetScorer() {}
 
-    /** As {@link TreeScorer#add}. */
-    static void add(List<Tree> trees, EncodedExamples examples, float[][] scores, ParallelLoop loop) {
-        long splits = trees.stream().mapToLong(Tree::splits).sum();
-        long batches = splits / BATCH_SPLITS + 1;
-        for (long batch = 0; batch < batches; batch++) {
-            int from = (int) (trees.size() * batch / batches);
-            addBatch(trees.subList(from, (int) (trees.size() * (batch + 1) / batches)), from, examples, scores, loop);
+    /** Some consecutive trees, ready to score any rows. Threads can share it. */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record Batch(SplitTests tests, Program[] programs) {
+        /** As {@link TreeScorer#add}. A model's batches must be added in their order. */
+        void add(EncodedExamples examples, float[][] scores, ParallelLoop loop) {
+            addBatch(tests, programs, examples, scores, loop);
         }
     }
 
+    /** Prepares each batch when the stream reaches it. */
+    static Stream<Batch> prepare(List<Tree> trees, ExampleSchema schema, int outputs) {
+        int numeric = ((ExampleSchema.Features) schema.input()).numeric();
+        long batches = trees.stream().mapToLong(Tree::splits).sum() / BATCH_SPLITS + 1;
+        return LongStream.range(0, batches).mapToObj(batch -> {
+            int from = (int) (trees.size() * batch / batches);
+            List<Tree> own = trees.subList(from, (int) (trees.size() * (batch + 1) / batches));
+            var tests = new SplitTests(own, numeric);
+            var programs = new Program[own.size()];
+            Arrays.setAll(programs, i -> Program.of(own.get(i), (from + i) % outputs, tests));
+            return new Batch(tests, programs);
+        });
+    }
+
+    /** As {@link TreeScorer#add}. */
+    static void add(List<Tree> trees, EncodedExamples examples, float[][] scores, ParallelLoop loop) {
+        prepare(trees, examples.schema(), scores.length).forEachOrdered(batch -> batch.add(examples, scores, loop));
+    }
+
     private static void addBatch(
-            List<Tree> trees, int firstTree, EncodedExamples examples, float[][] scores, ParallelLoop loop) {
-        var tests = new SplitTests(trees, examples);
-        var programs = new Program[trees.size()];
-        Arrays.setAll(programs, i -> Program.of(trees.get(i), (firstTree + i) % scores.length, tests));
+            SplitTests tests, Program[] programs, EncodedExamples examples, float[][] scores, ParallelLoop loop) {
         int words = (examples.count() + Long.SIZE - 1) / Long.SIZE;
-        loop.run(words, (long) COST_PER_TREE * trees.size() * examples.count(), (from, to) -> {
+        loop.run(words, (long) COST_PER_TREE * programs.length * examples.count(), (from, to) -> {
             var scorer = new BitsetScorer();
             long[] goesLeft = new long[tests.size()];
             for (int word = from; word < to; word++) {
                 int firstRow = word * Long.SIZE;
                 int count = Math.min(Long.SIZE, examples.count() - firstRow);
-                tests.evaluate(firstRow, count, goesLeft);
+                tests.evaluate(examples, firstRow, count, goesLeft);
                 for (Program program : programs) {
                     scorer.divide(program.splits(), goesLeft);
                     scorer.numberRows(program.values().length);

@@ -1,7 +1,6 @@
 package computer.autonet.ml.model.trees;
 
 import computer.autonet.port.training.EncodedExamples;
-import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.protocol.learning.Tree;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,15 +31,14 @@ final class SplitTests {
         }
     }
 
-    private final EncodedExamples examples;
     private final int numeric;
     private final SortedMap<Integer, Input> byIndex = new TreeMap<>();
     private final List<Input> inputs = new ArrayList<>();
     private int size;
 
-    SplitTests(List<Tree> trees, EncodedExamples examples) {
-        this.examples = examples;
-        numeric = ((ExampleSchema.Features) examples.schema().input()).numeric();
+    /** @param numeric the number of inputs that are no categories */
+    SplitTests(List<Tree> trees, int numeric) {
+        this.numeric = numeric;
         SortedMap<Integer, IntStream.Builder> keys = new TreeMap<>();
         for (Tree tree : trees) {
             for (int split = 0; split < tree.splits(); split++) {
@@ -73,19 +71,19 @@ final class SplitTests {
     }
 
     /** For each test, sets bit i if row {@code firstRow + i} goes left. */
-    void evaluate(int firstRow, int count, long[] goesLeft) {
+    void evaluate(EncodedExamples examples, int firstRow, int count, long[] goesLeft) {
         for (Input input : inputs) {
             Arrays.fill(goesLeft, input.first(), input.first() + input.count(), 0);
             if (input.index() < numeric) {
-                accumulate(input, markNumbers(input, firstRow, count, goesLeft), goesLeft);
+                accumulate(input, markNumbers(input, examples, firstRow, count, goesLeft), goesLeft);
             } else {
-                markCategories(input, firstRow, count, goesLeft);
+                markCategories(input, examples, firstRow, count, goesLeft);
             }
         }
     }
 
     /** Marks each row in the first test that it passes. Returns the rows whose value is missing. */
-    private long markNumbers(Input input, int firstRow, int count, long[] goesLeft) {
+    private static long markNumbers(Input input, EncodedExamples examples, int firstRow, int count, long[] goesLeft) {
         long missing = 0;
         for (int i = 0; i < count; i++) {
             int key = BinnedColumn.orderKey(examples.numeric(firstRow + i, input.index()));
@@ -105,7 +103,7 @@ final class SplitTests {
         }
     }
 
-    private void markCategories(Input input, int firstRow, int count, long[] goesLeft) {
+    private void markCategories(Input input, EncodedExamples examples, int firstRow, int count, long[] goesLeft) {
         for (int i = 0; i < count; i++) {
             int code = examples.category(firstRow + i, input.index() - numeric);
             int position = input.position(code);

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /** Boosts and evaluates the trees of one manifest. A training step appends one tree per output (TREE-07). */
 final class TreesModel implements TrainableModel {
@@ -44,6 +45,7 @@ final class TreesModel implements TrainableModel {
     private final ParallelLoop loop;
     private final TableCache cache;
     private final AtomicInteger trainings = new AtomicInteger();
+    private volatile @Nullable TreePredictor predictor;
 
     TreesModel(ModelManifest manifest, TreeSettings settings, ClassWeights weights, boolean privateRows, int threads) {
         this.manifest = manifest;
@@ -176,9 +178,13 @@ final class TreesModel implements TrainableModel {
 
     @Override
     public float[][] predict(float[] parameters, EncodedExamples inputs) {
-        TreeEnsemble ensemble = read(parameters, inputs);
-        float[][] scores = new float[shape.outputs()][inputs.count()];
-        TreeScorer.add(ensemble.trees(), inputs, scores, loop);
+        BoostedFamily.requireRows(shape, inputs.count());
+        TreePredictor known = predictor;
+        if (known == null || !known.isFor(parameters)) {
+            known = new TreePredictor(parameters, TreesFamily.read(manifest, parameters));
+            predictor = known;
+        }
+        float[][] scores = known.scores(inputs, loop);
         float[][] predictions = new float[inputs.count()][];
         Arrays.setAll(predictions, row -> objective.prediction(output(scores, row)));
         return predictions;

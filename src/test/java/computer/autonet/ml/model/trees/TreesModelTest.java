@@ -74,6 +74,23 @@ class TreesModelTest {
         return tree.value(~node);
     }
 
+    @Test
+    void predictionsKeepTheirBitsInLaterBatchesAndFollowChangedParameters() {
+        EncodedExamples table = table(300, 3, 1);
+        var manifest = SampleTrees.manifest(table, SampleTrees.SAMPLED, 4);
+        float[] parameters = SampleTrees.train(manifest, table, 4, 100_000);
+        var model = SampleTrees.open(manifest);
+        float[][] first = model.predict(parameters, table);
+        for (int rows = 0; rows < TreePredictor.ROWS_BEFORE_BITSETS; rows += table.count()) {
+            assertThat(model.predict(parameters, table)).isDeepEqualTo(first);
+        }
+
+        float[] other = SampleTrees.train(manifest, table, 2, 100_000);
+        System.arraycopy(other, 0, parameters, 0, other.length);
+        assertThat(model.predict(parameters, table))
+                .isDeepEqualTo(SampleTrees.open(manifest).predict(other, table));
+    }
+
     /** The larger tables are scored by bitsets, the last one in two batches. */
     @ParameterizedTest
     @CsvSource({"1100, 12, 1", "8200, 12, 1", "8200, 256, 3"})
