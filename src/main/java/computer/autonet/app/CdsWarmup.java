@@ -39,7 +39,8 @@ import picocli.CommandLine;
 
 /**
  * Loads the classes that most commands use and exits, so that the launcher can archive them (CDS) and detect an
- * incomplete process kind. It needs no node and leaves no files. With {@code --train} it also trains two tiny models.
+ * incomplete process kind. It needs no node and leaves no files. With {@code --train} it also trains two tiny models,
+ * and serves one.
  */
 final class CdsWarmup {
     /** The exit status of a program that cannot start. */
@@ -69,6 +70,10 @@ final class CdsWarmup {
             runCommands(folder.path());
             if (List.of(arguments).contains("--train")) {
                 trainBoth(folder.path());
+                // The tokenizer would unpack its library into the user's cache.
+                System.setProperty(
+                        "DJL_CACHE_DIR", folder.path().resolve("engine").toString());
+                WarmupServer.chat(folder.path());
             }
         }
         System.exit(0);

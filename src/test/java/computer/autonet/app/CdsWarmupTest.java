@@ -19,6 +19,11 @@ class CdsWarmupTest {
     }
 
     @Test
+    void everyRehearsedChatIsAnswered(@TempDir Path folder) throws IOException {
+        assertThat(WarmupServer.chat(folder)).containsOnly(200);
+    }
+
+    @Test
     @Tag("models")
     void bothTrainingsSucceed(@TempDir Path folder) throws IOException {
         assertThat(CdsWarmup.train(folder, "mlp")).isZero();
