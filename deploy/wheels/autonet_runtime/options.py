@@ -64,6 +64,8 @@ class Options:
                 self.flags.append("-XX:+UseTransparentHugePages")
         if self.low_priority:
             self.flags.append("-Dautonet.low-priority=true")
+        if kind == "serve" and (self.environment.get("AUTONET_API_KEY") or self._matches("* --api-key-file*")):
+            self.flags.append("-XX:ArchiveRelocationMode=1")
         if kind == "serve" and not self.environment.get("MALLOC_ARENA_MAX"):
             self.environment["MALLOC_ARENA_MAX"] = "2"
 

@@ -42,6 +42,7 @@ def commands():
     globs = {each for patterns in rows for each in patterns.split(" | ")}
     plain = [re.sub(r"\[(.).*?]", r"\1", each).replace("*", "x") for each in sorted(globs)]
     combined = ["", "demo --serve", "key create a --type=RSA", "worker --low-priority", "train a --engine djl"]
+    combined += ["serve a --api-key-file=b", "serve --api-key-file b a"]
     return [each.split() for each in [*plain, *combined, "train a --label=b --text c", "trainer"]]
 
 

@@ -442,6 +442,24 @@ class LauncherTest {
                 .isEqualTo(Subprocess.output(List.of("./autonet", "--jvm-options", "infer", "--input", "rows.csv")));
     }
 
+    @Test
+    void onlyAServerWithAnApiKeyMapsItsClassArchiveAtARandomAddress() throws Exception {
+        assertThat(relocation("", "serve", "model")).endsWith("-XX:ArchiveRelocationMode=0");
+        assertThat(relocation("", "serve", "model", "--api-key-file=key")).endsWith("-XX:ArchiveRelocationMode=1");
+        assertThat(relocation("secret", "serve", "model")).endsWith("-XX:ArchiveRelocationMode=1");
+    }
+
+    /** The JVM follows the last. */
+    private static List<String> relocation(String key, String... command) throws Exception {
+        return Subprocess.output(Stream.concat(
+                                Stream.of("env", "AUTONET_API_KEY=" + key, "./autonet", "--jvm-options"),
+                                Stream.of(command))
+                        .toList())
+                .lines()
+                .filter(flag -> flag.contains("Relocation"))
+                .toList();
+    }
+
     /** Tells of each file that it is given whether Java finds it. */
     static final class Finder {
         private Finder() {}

@@ -17,6 +17,7 @@ import computer.autonet.service.stored.BuyingBatchEngine;
 import computer.autonet.service.stored.LocalBatchEngine;
 import computer.autonet.service.stored.ServerBatches;
 import computer.autonet.service.stored.StoreSettings;
+import computer.autonet.service.train.Preloader;
 import computer.autonet.support.Cores;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.GatewayOptions;
@@ -179,6 +180,7 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
                     "use folders with different names, and no --name");
         }
         var known = new ModelAliases(named().stream().map(this::nameOf).toList(), aliases);
+        Preloader.startForInference();
         try {
             ModelServer server = listen.start(
                     key -> content(known, key), compute.choice().engine().usesDevice());

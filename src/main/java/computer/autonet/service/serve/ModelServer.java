@@ -7,8 +7,12 @@ import computer.autonet.gateway.http.PromptRequests;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.ProgramDefaults;
 import computer.autonet.support.UserError;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URL;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +20,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.http.javadsl.Http;
@@ -24,10 +30,12 @@ import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.OverflowStrategy;
 import org.apache.pekko.stream.SharedKillSwitch;
+import org.apache.pekko.stream.TLSProtocol.SendBytes;
+import org.apache.pekko.stream.TLSProtocol.SessionBytes;
 import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
+import org.apache.pekko.stream.TLSProtocol.SslTlsOutbound;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.TLSPlacebo;
 import org.apache.pekko.stream.javadsl.Tcp;
 import org.apache.pekko.util.ByteString;
 import org.slf4j.LoggerFactory;
@@ -45,9 +53,10 @@ public final class ModelServer implements AutoCloseable {
     private static final String CONFIG = """
             pekko {
               daemonic = on
-              fail-mixed-versions = off
               loggers = ["org.apache.pekko.event.slf4j.Slf4jLogger"]
               loglevel = ERROR
+              # No message is serialized.
+              library-extensions = []
               stdout-loglevel = OFF
               coordinated-shutdown.run-by-jvm-shutdown-hook = off
               http.server {
@@ -61,6 +70,29 @@ public final class ModelServer implements AutoCloseable {
               }
             }
             """;
+
+    /**
+     * Hides the defaults of the modules that only a node uses, and the jars' manifests. Pekko would parse all of both at each start, the
+     * manifests only to compare its modules' versions.
+     */
+    private static final class HttpModules extends ClassLoader {
+        private static final Pattern OTHER_JAR = Pattern.compile(
+                "/(java-driver-|pekko-(?!(actor|stream|http|http-core)_))[^/]*\\.jar!/reference\\.conf$");
+
+        HttpModules() {
+            super(ModelServer.class.getClassLoader());
+        }
+
+        @Override
+        public Enumeration<URL> getResources(String name) throws IOException {
+            if (name.equals(JarFile.MANIFEST_NAME)) {
+                return Collections.emptyEnumeration();
+            }
+            List<URL> found = Collections.list(super.getResources(name));
+            found.removeIf(url -> OTHER_JAR.matcher(url.toString()).find());
+            return Collections.enumeration(found);
+        }
+    }
 
     /** What a server answers with. */
     public record Content(List<ServedModel> models, Optional<StoredRoutes> stored) {}
@@ -99,7 +131,7 @@ public final class ModelServer implements AutoCloseable {
 
     /** Also loads what the first connection would wait for. */
     private static ActorSystem newSystem() {
-        ActorSystem system = ActorSystem.create("serve", config());
+        ActorSystem system = ActorSystem.create("serve", config(), new HttpModules());
         Tcp.get(system);
         Http.get(system).serverLayer();
         return system;
@@ -139,8 +171,7 @@ public final class ModelServer implements AutoCloseable {
     /** The first connection loads the HTTP classes, and Pekko resets it if that outlasts a startup timeout (NODE-18). */
     static Config config() {
         return ConfigFactory.parseString(CONFIG)
-                .withFallback(ConfigFactory.parseResources(ProgramDefaults.resource("startup-timeouts.conf")))
-                .withFallback(ConfigFactory.defaultReference());
+                .withFallback(ConfigFactory.parseResources(ProgramDefaults.resource("startup-timeouts.conf")));
     }
 
     /** Completes when the client has gone. */
@@ -161,7 +192,12 @@ public final class ModelServer implements AutoCloseable {
         var handler = Flow.<HttpRequest>create()
                 .via(new PromptRequests(CLIENT_TIMEOUT))
                 .mapAsync(1, request -> routes.answer(request, disconnected::isDone));
-        var plaintext = TLSPlacebo.getInstance().join(socket).map(SslTlsInbound.class::cast);
+        // TLSPlacebo would load the JDK's TLS classes and certificates, for a session that nothing reads.
+        Flow<SslTlsOutbound, SslTlsInbound, ?> plaintext = Flow.<SslTlsOutbound>create()
+                .collectType(SendBytes.class)
+                .map(SendBytes::bytes)
+                .via(socket)
+                .map(bytes -> new SessionBytes(null, bytes));
         Http.get(system).serverLayer().join(plaintext).join(handler).run(system);
         return disconnected;
     }

@@ -4,6 +4,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.KindCodec;
+import computer.autonet.ml.tensor.kernel.CpuFeatures;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.crypto.Ed25519Key;
@@ -13,7 +14,7 @@ import computer.autonet.support.JsonMappers;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Initializes the libraries of a training on another thread, in the order of their use, while the caller reads flags and data. */
+/** Initializes the libraries of a command on another thread, in the order of their use, while the caller reads flags and data. */
 public final class Preloader {
     private static final AtomicBoolean STARTED = new AtomicBoolean();
 
@@ -21,7 +22,7 @@ public final class Preloader {
 
     private Preloader() {}
 
-    /** Only the first call in a JVM has an effect. */
+    /** For a training. Only the first call in a JVM has an effect. */
     public static void start() {
         if (!STARTED.getAndSet(true)) {
             DaemonThreads.start("autonet-preload", () -> {
@@ -30,6 +31,14 @@ public final class Preloader {
                 loadCryptography();
             });
         }
+    }
+
+    /** What opening any model needs. Nothing here logs, so the caller may initialize the logging meanwhile. */
+    public static void startForInference() {
+        DaemonThreads.start("autonet-preload", () -> {
+            loadJson();
+            var unused = CpuFeatures.kernels();
+        });
     }
 
     private static void loadJson() {

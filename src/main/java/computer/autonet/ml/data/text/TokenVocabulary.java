@@ -13,9 +13,9 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The bytes of each token in a {@code tokenizer.json}. The library decodes only to strings, which loses partial characters. */
 final class TokenVocabulary {
@@ -26,57 +26,78 @@ final class TokenVocabulary {
             .filter(b -> b <= ' ' || (b >= 0x7f && b <= 0xa0) || b == 0xad)
             .toArray();
 
-    private final Map<Integer, byte[]> bytes = new HashMap<>();
-    private final Map<String, Integer> specials = new TreeMap<>();
+    /** As the file spells them. Most are never generated, so each is decoded when it is asked for. */
+    private final Map<Integer, String> spellings = new HashMap<>();
 
-    /** Builds no tree of the merges, which are most of the file. */
+    private final Map<Integer, byte[]> added = new HashMap<>();
+    private final Map<String, Integer> specials = new TreeMap<>();
+    private boolean byteLevel;
+
+    private TokenVocabulary() {}
+
+    /** Builds no tree of the vocabulary and the merges, which are most of the file. */
     static TokenVocabulary read(byte[] file) throws IOException {
         // Interning the name of each token would take as long as all the rest.
         JsonFactory factory = JsonFactory.builder()
                 .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
                 .build();
+        var vocabulary = new TokenVocabulary();
+        ObjectNode definition = JSON.createObjectNode();
         try (JsonParser parser = factory.createParser(file)) {
             parser.nextToken();
-            return new TokenVocabulary(withoutMerges(parser, false));
+            for (String name = firstField(parser); name != null; name = parser.nextFieldName()) {
+                parser.nextToken();
+                if (name.equals("model")) {
+                    vocabulary.readModel(parser);
+                } else {
+                    definition.set(name, JSON.readTree(parser));
+                }
+            }
         }
+        vocabulary.byteLevel =
+                definition.path("decoder").findValuesAsText("type").contains("ByteLevel");
+        definition.path("added_tokens").forEach(vocabulary::add);
+        return vocabulary;
     }
 
-    private static JsonNode withoutMerges(JsonParser parser, boolean inModel) throws IOException {
-        ObjectNode object = JSON.createObjectNode();
-        if (!parser.isExpectedStartObjectToken()) {
-            parser.skipChildren();
-            return object;
+    /** Null for an empty object, and for any other value, which it skips. */
+    private static @Nullable String firstField(JsonParser parser) throws IOException {
+        if (parser.isExpectedStartObjectToken()) {
+            return parser.nextFieldName();
         }
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        parser.skipChildren();
+        return null;
+    }
+
+    private void readModel(JsonParser parser) throws IOException {
+        for (String name = firstField(parser); name != null; name = parser.nextFieldName()) {
             parser.nextToken();
-            if (inModel && name.equals("merges")) {
+            if (!name.equals("vocab")) {
                 parser.skipChildren();
+            } else if (parser.isExpectedStartArrayToken()) {
+                JsonNode scored = JSON.readTree(parser);
+                for (int id = 0; id < scored.size(); id++) {
+                    spellings.put(id, scored.get(id).path(0).asText());
+                }
             } else {
-                object.set(
-                        name, !inModel && name.equals("model") ? withoutMerges(parser, true) : JSON.readTree(parser));
+                for (String token = firstField(parser); token != null; token = parser.nextFieldName()) {
+                    parser.nextToken();
+                    spellings.put(parser.getValueAsInt(), token);
+                    parser.skipChildren();
+                }
             }
         }
-        return object;
     }
 
-    private TokenVocabulary(JsonNode definition) {
-        boolean byteLevel = definition.path("decoder").findValuesAsText("type").contains("ByteLevel");
-        Function<String, byte[]> decode =
-                byteLevel ? TokenVocabulary::fromByteLevel : TokenVocabulary::fromSentencePiece;
-        JsonNode entries = definition.path("model").path("vocab");
-        entries.properties().forEach(entry -> bytes.put(entry.getValue().asInt(), decode.apply(entry.getKey())));
-        for (int id = 0; entries.isArray() && id < entries.size(); id++) {
-            bytes.put(id, decode.apply(entries.get(id).path(0).asText()));
-        }
-        for (JsonNode added : definition.path("added_tokens")) {
-            String content = added.path("content").asText();
-            int id = added.path("id").asInt();
-            if (added.path("special").asBoolean() && !content.isEmpty()) {
-                specials.put(content, id);
-                bytes.remove(id);
-            } else {
-                bytes.putIfAbsent(id, content.getBytes(StandardCharsets.UTF_8));
-            }
+    private void add(JsonNode token) {
+        String content = token.path("content").asText();
+        int id = token.path("id").asInt();
+        if (token.path("special").asBoolean() && !content.isEmpty()) {
+            specials.put(content, id);
+            spellings.remove(id);
+            added.remove(id);
+        } else {
+            added.putIfAbsent(id, content.getBytes(StandardCharsets.UTF_8));
         }
     }
 
@@ -99,7 +120,11 @@ final class TokenVocabulary {
     }
 
     byte[] bytes(int id) {
-        return bytes.getOrDefault(id, new byte[0]).clone();
+        String spelling = spellings.get(id);
+        if (spelling == null) {
+            return added.getOrDefault(id, new byte[0]).clone();
+        }
+        return byteLevel ? fromByteLevel(spelling) : fromSentencePiece(spelling);
     }
 
     /** The ids of the special tokens, by their spelling. */

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The weights in a Hugging Face folder: one safetensors file, or the shards that an index lists (LLAMA-02). */
 public final class DecoderCheckpoint implements TensorSource {
@@ -20,6 +21,7 @@ public final class DecoderCheckpoint implements TensorSource {
 
     private static final String SINGLE = "model.safetensors";
     private static final int MAX_SHARDS = 64;
+    private static final Pattern PREFIX = Pattern.compile("^(transformer|model)\\.");
 
     private final Path configFile;
     private final LlamaConfig config;
@@ -108,7 +110,7 @@ public final class DecoderCheckpoint implements TensorSource {
 
     /** A model that was saved without its output layer has no prefix, like OpenAI's GPT-2 and Qwen3-Embedding. */
     private String storedName(String name) {
-        String bare = name.replaceFirst("^(transformer|model)\\.", "");
+        String bare = PREFIX.matcher(name).replaceFirst("");
         return find(bare).isPresent() ? bare : name;
     }
 
