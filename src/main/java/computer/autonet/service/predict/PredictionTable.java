@@ -75,7 +75,13 @@ public final class PredictionTable {
         this.originColumn = model.images() ? "file" : "line";
     }
 
+    /** With four decimals. A formatter would take as long as the prediction of a table's row. */
     public static String rounded(float probability) {
+        if (probability > 0 && probability <= 1) {
+            // The product is exact in a double.
+            String digits = Long.toString(100_000 + Math.round(probability * 1e4));
+            return digits.charAt(1) + "." + digits.substring(2);
+        }
         return String.format(Locale.ROOT, "%.4f", probability);
     }
 

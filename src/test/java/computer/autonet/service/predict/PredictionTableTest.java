@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -43,5 +44,15 @@ class PredictionTableTest {
         score(true, "new", "new");
 
         assertThat(notes).isEmpty();
+    }
+
+    @Test
+    void aProbabilityIsRoundedAsAFormatterDoes() {
+        for (int halves = 0; halves <= 20_000; halves += 5) {
+            float near = halves / 20_000f;
+            for (float value : new float[] {Math.nextDown(near), near, Math.nextUp(near)}) {
+                assertThat(PredictionTable.rounded(value)).isEqualTo(String.format(Locale.ROOT, "%.4f", value));
+            }
+        }
     }
 }

@@ -18,6 +18,7 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.learning.UpdateFormat;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectAccess;
 import computer.autonet.protocol.project.ProjectState;
@@ -169,13 +170,19 @@ public final class OwnerDataset {
     /** The same for averaging, which needs no trainer. */
     public CompletionStage<RoundStart> start(TaskTerms terms) {
         return modelCipher(RoundPolicies.access(terms), terms.recipe())
-                .thenCompose(cipher -> RoundStart.load(
-                        terms,
-                        cipher,
-                        id -> parameters(id, terms.recipe(), cipher)
+                .thenCompose(cipher -> RoundStart.load(terms, cipher, id -> startingModel(id, terms, cipher)));
+    }
+
+    private CompletionStage<Parameters> startingModel(BlobId id, TaskTerms terms, BlobCipher cipher) {
+        UpdateFormat format = Recipes.updateFormat(terms);
+        return context.outcomes()
+                .starts
+                .get(
+                        new SharedResults.Start(id, cipher, Recipes.model(terms.recipe()), format),
+                        () -> parameters(id, terms.recipe(), cipher)
                                 .thenApply(base -> Optional.of(base)
-                                        .filter(Recipes.updateFormat(terms)::acceptsStart)
-                                        .orElseThrow(() -> malformed(id)))));
+                                        .filter(format::acceptsStart)
+                                        .orElseThrow(() -> malformed(id))));
     }
 
     /** A training shard or the validation shard of a task. */

@@ -3,6 +3,7 @@ package computer.autonet.engine.work.training;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.encryption.BlobCipher;
 import computer.autonet.client.encryption.ProjectCiphers;
 import computer.autonet.engine.work.training.evaluation.UpdateEvaluator;
 import computer.autonet.engine.work.training.replay.TrainingDigest;
@@ -14,6 +15,7 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.learning.UpdateFormat;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectAccess;
 import computer.autonet.protocol.task.TaskState;
@@ -75,6 +77,13 @@ public final class SharedResults {
     public record Validated(ProcessId project, BlobId parameters) {}
 
     final Memoizer<Shard, Examples> shards = new Memoizer<>(MAX_SHARD_BYTES, Examples::memory);
+
+    /** A published model as the start of a round, with everything that decoding and checking it depends on. */
+    record Start(BlobId blob, BlobCipher cipher, ModelDefinition model, UpdateFormat format) {}
+
+    /** Every duty of a round needs it, and would read, hash and check it again. At most four are kept. */
+    final Memoizer<Start, Parameters> starts =
+            new Memoizer<>(MOST_PARAMETERS / 2, model -> Math.max(MOST_PARAMETERS / 8, model.count()));
 
     /** Whether the participants take the larger shards of a training on this machine (LEARN-17). */
     volatile boolean localShards;
@@ -163,6 +172,7 @@ public final class SharedResults {
     /** Drops a confidential project's opened key. */
     public void forgetKey(ProcessId project, ProjectAccess access) {
         trainerViews.remove(project);
+        starts.forgetIf(start -> start.cipher().encrypts());
         ciphers.forgetIf(reader -> reader.access().equals(access));
     }
 }

@@ -30,7 +30,7 @@ public class Averages {
     private static final long SPREAD_WAIT_MILLIS = 10_000;
 
     /** A model as it is stored, and the attempt that it belongs to. */
-    private record Computed(Hash reference, byte[] model) {}
+    private record Computed(Hash reference, byte[] model, BlobId id) {}
 
     private final ParticipantContext context;
     private volatile @Nullable Computed computed;
@@ -49,8 +49,9 @@ public class Averages {
         Hash salt = Hash.of(context.key()
                 .salt(context.project(), terms.round(), "model/" + terms.reference())
                 .toArray());
-        return model(situation, terms).thenCompose(model -> {
-            BlobId id = BlobId.of(model);
+        return model(situation, terms).thenCompose(average -> {
+            byte[] model = average.model();
+            BlobId id = average.id();
             if (!job.get().opening()) {
                 Hash seal = Commitments.model(terms.reference(), context.me(), id, salt);
                 return Duty.done(act(new AggregatorCommand.SealModel(terms.reference(), seal)));
@@ -87,7 +88,7 @@ public class Averages {
         if (own == null
                 || best == 0
                 || lasting
-                || !BlobId.of(own.model()).equals(complete.models().get(last - 1))) {
+                || !own.id().equals(complete.models().get(last - 1))) {
             return Duty.NOTHING;
         }
         CompletableFuture<Void> kept = context.network()
@@ -131,14 +132,15 @@ public class Averages {
         });
     }
 
-    private CompletionStage<byte[]> model(ProjectView situation, AggregationTerms terms) {
+    private CompletionStage<Computed> model(ProjectView situation, AggregationTerms terms) {
         Computed known = computed;
         if (known != null && known.reference().equals(terms.reference())) {
-            return CompletableFuture.completedFuture(known.model());
+            return CompletableFuture.completedFuture(known);
         }
         return computed(situation, terms).thenApply(model -> {
-            computed = new Computed(terms.reference(), model);
-            return model;
+            var average = new Computed(terms.reference(), model, BlobId.of(model));
+            computed = average;
+            return average;
         });
     }
 
