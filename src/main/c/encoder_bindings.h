@@ -22,23 +22,27 @@ ENCODER_METHOD(void, normalize, jint count, jint width, jlong branch, jfloatArra
     CHOSEN(normalize_block)(count, width, at(branch), gain, bias, epsilon, at(x));
 }
 
-ENCODER_METHOD(void, project, jint count, jint first_row, jint rows, jint depth, jarray weights_array, jint offset,
+ENCODER_METHOD(void, project, jint count, jint first_row, jint rows, jint depth, jarray weights_array, jlong offset,
                jfloatArray bias_array, jlong x, jlong y, jint y_stride, jboolean activates) {
-    PIN(weights);
     PIN(bias);
-    CHOSEN(project_block)(count, rows, depth, weights + offset + (ptrdiff_t)first_row * depth, bias + first_row, at(x),
-                          (target){at(y) + (ptrdiff_t)first_row * y_stride, y_stride, activates});
+    ptrdiff_t first = (ptrdiff_t)first_row * depth;
+    target lines = {at(y) + (ptrdiff_t)first_row * y_stride, y_stride, activates};
+    if (weights_array) {
+        PIN(weights);
+        CHOSEN(project_block)(count, rows, depth, weights + offset / (jlong)sizeof(float) + first, bias + first_row, at(x), lines);
+    } else {
+        CHOSEN(project_block)(count, rows, depth, at(offset) + first, bias + first_row, at(x), lines);
+    }
 }
 
 ENCODER_METHOD(void, round, jint count, jint depth, jlong x, jlong rounded) {
     CHOSEN_INTEGER(round_block)(count, depth, at(x), at(rounded));
 }
 
-ENCODER_METHOD(void, projectRounded, jint count, jint first_row, jint rows, jint groups, jintArray weights_array,
+ENCODER_METHOD(void, projectRounded, jint count, jint first_row, jint rows, jint groups, jlong weights,
                jfloatArray bias_array, jlong rounded, jlong y, jint y_stride, jboolean activates) {
-    PIN(weights);
     PIN(bias);
-    CHOSEN_INTEGER(project_rounded)(count, rows, groups, weights + (ptrdiff_t)first_row * groups * GROUP_WORDS, bias + first_row,
+    CHOSEN_INTEGER(project_rounded)(count, rows, groups, at(weights) + (ptrdiff_t)first_row * groups * GROUP_WORDS, bias + first_row,
                                     at(rounded), (target){at(y) + (ptrdiff_t)first_row * y_stride, y_stride, activates});
 }
 

@@ -102,7 +102,7 @@ public final class PredictCommand implements Callable<Integer> {
         } else if (JobModel.namesBase(folder)) {
             predictWithBase();
         } else {
-            try (SharedModel model = SharedModel.read(folder)) {
+            try (SharedModel model = SharedModel.readForInference(folder)) {
                 predict(model);
             }
         }

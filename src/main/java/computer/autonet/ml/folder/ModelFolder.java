@@ -8,6 +8,7 @@ import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.dataset.LearningTask;
 import computer.autonet.ml.data.dataset.encode.Preprocessing;
 import computer.autonet.ml.hub.ModelHub;
+import computer.autonet.ml.model.bert.EncoderCache;
 import computer.autonet.ml.model.bert.SentenceModules;
 import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.ml.weights.Safetensors;
@@ -347,10 +348,18 @@ public final class ModelFolder {
 
     /** Reads what {@link #write} wrote, or a zip archive of it. */
     public static SavedModel read(Path source) {
-        return ModelSource.with(source, files -> read(source, files));
+        return ModelSource.with(source, files -> read(source, files, false));
     }
 
-    private static SavedModel read(Path source, ModelSource files) {
+    /**
+     * The same for a caller that opens the model at once. A text encoder's frozen weights are then read only if the cache lacks its
+     * tensors (LLAMA-11).
+     */
+    public static SavedModel readForInference(Path source) {
+        return ModelSource.with(source, files -> read(source, files, true));
+    }
+
+    private static SavedModel read(Path source, ModelSource files, boolean inference) {
         if (!files.has(CONFIG)) {
             throw new DataException(
                     Reason.MODEL_NOT_FOUND,
@@ -370,7 +379,7 @@ public final class ModelFolder {
                                         config.preprocessing().toBytes(),
                                         blob.id())
                                 : readBlob(files, name, blob)));
-        Map<String, byte[]> frozen = frozen(source, manifest.frozen());
+        Map<String, byte[]> frozen = frozen(source, manifest.frozen(), inference && EncoderCache.suits(manifest));
         TrainableModel opened = ModelFamily.named(manifest.family()).outline(manifest, frozen);
         String weights = files.describe(WEIGHTS);
         try {
@@ -391,11 +400,11 @@ public final class ModelFolder {
     }
 
     /** Large weights are read, and checked against their hashes, each time that they are used. */
-    private static Map<String, byte[]> frozen(Path source, Map<String, BlobRef> blobs) {
+    private static Map<String, byte[]> frozen(Path source, Map<String, BlobRef> blobs, boolean lazy) {
         Map<String, Supplier<byte[]>> sources = new HashMap<>();
         blobs.forEach((name, blob) ->
                 sources.put(name, () -> ModelSource.with(source, files -> readBlob(files, BASE + "/" + name, blob))));
-        return LazyBlobs.keptIfSmall(sources, blobs);
+        return lazy ? LazyBlobs.of(sources) : LazyBlobs.keptIfSmall(sources, blobs);
     }
 
     private static Optional<ModelConfig> config(Path source) {

@@ -8,6 +8,7 @@ import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.market.TokenRows;
+import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
@@ -19,12 +20,12 @@ import java.util.function.Function;
 final class HeadPieces {
     private HeadPieces() {}
 
-    static MarketModel open(PretrainedHead head, SavedModel saved, ModelLoader loader) {
+    static MarketModel open(PretrainedHead head, SavedModel saved, ModelLoader loader, BlobOrigin origin) {
         ModelManifest manifest = saved.manifest();
         return switch (head) {
-            case SEQUENCE, TOKEN -> texts(loader.backend(), head, manifest.schema(), loader.textHead(saved));
+            case SEQUENCE, TOKEN -> texts(loader.backend(), head, manifest.schema(), loader.textHead(saved, origin));
             case IMAGE -> images(loader.backend(), manifest.schema(), loader.imageHead(saved));
-            case POOLING -> MarketPredictor.unnormalized(saved, loader);
+            case POOLING -> MarketPredictor.unnormalized(saved, loader, origin);
         };
     }
 

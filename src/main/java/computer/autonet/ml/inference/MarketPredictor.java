@@ -15,6 +15,7 @@ import computer.autonet.ml.tensor.Backend;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.Pieces;
 import computer.autonet.port.market.PretrainedHead;
+import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.InputBatch;
@@ -48,11 +49,11 @@ final class MarketPredictor implements MarketModel {
     private @Nullable TextTokenizer tokenizer;
     private @Nullable SentenceTokenizer sentenceTokenizer;
 
-    MarketPredictor(SavedModel saved, ModelLoader loader) {
-        this(saved, loader, true);
+    MarketPredictor(SavedModel saved, ModelLoader loader, BlobOrigin origin) {
+        this(saved, loader, origin, true);
     }
 
-    private MarketPredictor(SavedModel saved, ModelLoader loader, boolean normalized) {
+    private MarketPredictor(SavedModel saved, ModelLoader loader, BlobOrigin origin, boolean normalized) {
         this.normalized = normalized;
         schema = saved.manifest().schema();
         preprocessing = saved.preprocessing();
@@ -60,16 +61,19 @@ final class MarketPredictor implements MarketModel {
                 ? List.of()
                 : new LocalModelFiles().labels(saved.manifest(), preprocessing);
         backend = loader.backend();
-        model = loader.predictor(saved);
+        model = loader.predictor(saved, origin);
         parameters = saved.parameters().toArray();
         encoder = SentenceEncoder.of(model, parameters, loader.threads());
     }
 
     /** For a model with {@link PretrainedHead#POOLING}, whose embeddings keep their lengths. */
-    static MarketPredictor unnormalized(SavedModel saved, ModelLoader loader) {
+    static MarketPredictor unnormalized(SavedModel saved, ModelLoader loader, BlobOrigin origin) {
         ModelManifest plain = saved.manifest().withoutSetting(PretrainedHead.SETTING);
         return new MarketPredictor(
-                new SavedModel(plain, saved.frozen(), saved.preprocessing(), saved.parameters()), loader, false);
+                new SavedModel(plain, saved.frozen(), saved.preprocessing(), saved.parameters()),
+                loader,
+                origin,
+                false);
     }
 
     @Override

@@ -3,7 +3,8 @@ package computer.autonet.ml.inference;
 import computer.autonet.ml.device.Device;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.bert.Backbones;
-import computer.autonet.ml.model.bert.QuantizedEncoders;
+import computer.autonet.ml.model.bert.BertFamily;
+import computer.autonet.ml.model.bert.EncoderCache;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import computer.autonet.ml.model.bert.TextHeadModel;
 import computer.autonet.ml.model.llama.LlamaDecoder;
@@ -151,13 +152,27 @@ public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> 
 
     /** A trained model that does not generate text. It serves one thread at a time. */
     public TrainableModel predictor(SavedModel model) {
-        Backend admitted = admit(model.manifest());
-        return ComputeEngine.place(QuantizedEncoders.open(model, threads), admitted);
+        return predictor(model, BlobOrigin.LOCAL);
+    }
+
+    TrainableModel predictor(SavedModel model, BlobOrigin origin) {
+        ModelManifest manifest = model.manifest();
+        Backend admitted = admit(manifest);
+        Quantization.of(manifest).requireSupport(false, Quantization.isEncoder(manifest));
+        return ComputeEngine.place(
+                Quantization.isEncoder(manifest)
+                        ? new BertFamily().openForInference(model, EncoderCache.ofUser(origin), threads)
+                        : Quantization.NONE.apply(model).open(threads),
+                admitted);
     }
 
     /** A pretrained text encoder with its own head. */
     public TextHeadModel textHead(SavedModel model) {
-        return new TextHeadModel(model.manifest(), model.frozen(), admit(model.manifest()), threads);
+        return textHead(model, BlobOrigin.LOCAL);
+    }
+
+    TextHeadModel textHead(SavedModel model, BlobOrigin origin) {
+        return new TextHeadModel(model.manifest(), model.frozen(), origin, admit(model.manifest()), threads);
     }
 
     /** A pretrained image classifier. */
@@ -201,14 +216,17 @@ public record ModelLoader(Backend backend, int threads, Optional<GuardedDevice> 
             return MarketGenerator.open(model, this, origin);
         }
         return PretrainedHead.of(model.manifest())
-                .map(head -> HeadPieces.open(head, model, this))
-                .orElseGet(() -> new MarketPredictor(model, this));
+                .map(head -> HeadPieces.open(head, model, this, origin))
+                .orElseGet(() -> new MarketPredictor(model, this, origin));
     }
 
     static SavedModel download(ModelManifest manifest, Parameters parameters, BlobSource blobs) {
+        boolean cached = EncoderCache.suits(manifest) && blobs.origin() != BlobOrigin.UNKNOWN;
         return new SavedModel(
                 manifest,
-                blobs.stream(manifest.frozen()).toCompletableFuture().join(),
+                cached
+                        ? blobs.lazily(manifest.frozen())
+                        : blobs.stream(manifest.frozen()).toCompletableFuture().join(),
                 blobs.readAll(manifest.preprocessing()).toCompletableFuture().join(),
                 parameters);
     }

@@ -7,6 +7,7 @@ import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingException.Reason;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /** Base class of supervised families: it writes and validates manifests, and trains the subclass's {@link NeuralNetwork}. */
 public abstract class CpuFamily extends ReproducibleFamily {
@@ -18,6 +19,15 @@ public abstract class CpuFamily extends ReproducibleFamily {
 
     @Override
     protected final CpuModel build(ModelManifest manifest, Map<String, byte[]> blobs, int threads) {
+        return build(manifest, blobs, threads, (network, frozen) -> frozen.load());
+    }
+
+    /** {@code loader} loads the frozen tensors, once the manifest has passed all checks. */
+    protected final CpuModel build(
+            ModelManifest manifest,
+            Map<String, byte[]> blobs,
+            int threads,
+            BiConsumer<NeuralNetwork, FrozenWeights> loader) {
         requireSupported(manifest.schema());
         var settings = new ModelSettings(manifest.settings());
         var frozen = new FrozenWeights(new FrozenBlobs(manifest.frozen(), blobs));
@@ -31,7 +41,7 @@ public abstract class CpuFamily extends ReproducibleFamily {
             throw ModelSettings.invalid("manifest must declare "
                     + network.layout().size() + " parameters and a cost of " + network.costPerExample());
         }
-        frozen.load();
+        loader.accept(network, frozen);
         return new CpuModel(network, Objective.of(manifest.schema()), classWeights, penalty, Backend.cpu(threads));
     }
 

@@ -6,9 +6,12 @@ import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.ml.weights.StoredTensor;
+import computer.autonet.port.file.DerivedFile;
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.LazyBlobs;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,11 +21,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -66,16 +67,9 @@ public final class FrozenWeights {
 
     /** Removes the blobs, in the order of their names. A family with a format of its own takes them before {@link #load}. */
     public List<byte[]> takeBlobs() {
-        List<byte[]> blobs = new ArrayList<>();
-        takeEach(blobs::add);
-        return blobs;
-    }
-
-    /** Reads one blob at a time, so that a map that loads them on demand never has them all in memory. */
-    private void takeEach(Consumer<byte[]> reader) {
         Map<String, byte[]> blobs = unread;
         unread = Map.of();
-        new TreeSet<>(blobs.keySet()).forEach(name -> reader.accept(blobs.get(name)));
+        return new ArrayList<>(new TreeMap<>(blobs).values());
     }
 
     /** Declares tensors that {@link #load} must find. */
@@ -92,25 +86,44 @@ public final class FrozenWeights {
     /** Decodes the blobs, which must hold exactly the declared tensors. */
     public void load() {
         ownReader.run();
-        Set<String> found = new HashSet<>();
-        takeEach(blob -> {
-            Safetensors file = Safetensors.read(ByteBuffer.wrap(blob));
-            for (String name : file.names()) {
-                int[] shape = shapes.get(name);
-                if (shape == null || !found.add(name)) {
-                    throw ModelSettings.invalid("frozen weights have a surplus tensor " + Safetensors.quote(name));
-                }
-                stored.put(name, file.stored(name, shape));
-                if (!undecoded.contains(name)) {
-                    loaded.put(name, decode(name));
-                }
-            }
-        });
+        BlobTensors tensors = reader();
+        unread = Map.of();
         for (String name : shapes.keySet()) {
-            if (!found.contains(name)) {
-                throw ModelSettings.invalid("frozen weights lack tensor " + Safetensors.quote(name));
-            }
+            add(name, tensors.take(name));
         }
+        tensors.requireEnd();
+    }
+
+    /** Instead of {@link #load}: reads no blob, and takes the declared tensors that the caller does not hold in another form. */
+    public void loadFrom(Map<String, StoredTensor> tensors) {
+        unread = Map.of();
+        tensors.forEach(this::add);
+    }
+
+    private void add(String name, StoredTensor tensor) {
+        stored.put(name, tensor);
+        if (!undecoded.contains(name)) {
+            loaded.put(name, decode(name));
+        }
+    }
+
+    /** The declared tensors, in their order. */
+    public Map<String, int[]> shapes() {
+        return Collections.unmodifiableMap(shapes);
+    }
+
+    public Map<String, BlobRef> references() {
+        return references;
+    }
+
+    /** Whether the blobs are produced at each access, and are not loaded yet. */
+    public boolean isLazy() {
+        return unread instanceof LazyBlobs;
+    }
+
+    /** A new pass over blobs that are not loaded yet. */
+    public BlobTensors reader() {
+        return new BlobTensors(shapes, unread);
     }
 
     /** Releases the tensor's blob, unless other tensors stay in it. */
@@ -175,23 +188,38 @@ public final class FrozenWeights {
     /** The same for a source that writes each tensor into its blob. */
     public static Map<String, byte[]> encodeInParts(Map<String, int[]> shapes, Safetensors.Source source) {
         Map<String, byte[]> blobs = new TreeMap<>();
-        Map<String, int[]> pending = new LinkedHashMap<>();
-        shapes.forEach((name, shape) -> {
-            long bytes =
-                    pending.values().stream().mapToLong(Safetensors::floatBytes).sum();
-            if (bytes > 0 && bytes + Safetensors.floatBytes(shape) > (long) Float.BYTES * VALUES_PER_BLOB) {
-                flush(pending, source, blobs);
-            }
-            pending.put(name, shape);
-        });
-        flush(pending, source, blobs);
+        plan(shapes).forEach((name, tensors) -> blobs.put(name, Safetensors.writeFrom(tensors, source)));
         return blobs;
     }
 
-    private static void flush(Map<String, int[]> pending, Safetensors.Source source, Map<String, byte[]> blobs) {
-        blobs.put(
-                String.format(Locale.ROOT, "base-%03d.safetensors", blobs.size() + 1),
-                Safetensors.writeFrom(pending, source));
-        pending.clear();
+    /** The same blobs, encoded at each access by a thread-safe source. {@code hashes} spares the first encoding. */
+    public static FrozenBlobs encodeLazily(
+            Map<String, int[]> shapes, Safetensors.Source source, Optional<DerivedFile> hashes) {
+        Map<String, Map<String, int[]>> plan = plan(shapes);
+        List<String> names = List.copyOf(plan.keySet());
+        return HashedBlobs.of(names, i -> Safetensors.writeFrom(Tables.at(plan, names.get(i)), source), hashes);
+    }
+
+    /** The tensors of each blob, in order. */
+    private static Map<String, Map<String, int[]>> plan(Map<String, int[]> shapes) {
+        Map<String, Map<String, int[]>> blobs = new LinkedHashMap<>();
+        Map<String, int[]> last = new LinkedHashMap<>();
+        long bytes = 0;
+        for (var tensor : shapes.entrySet()) {
+            long size = Safetensors.floatBytes(tensor.getValue());
+            if (bytes > 0 && bytes + size > (long) Float.BYTES * VALUES_PER_BLOB) {
+                blobs.put(blobName(blobs.size()), last);
+                last = new LinkedHashMap<>();
+                bytes = 0;
+            }
+            last.put(tensor.getKey(), tensor.getValue());
+            bytes += size;
+        }
+        blobs.put(blobName(blobs.size()), last);
+        return blobs;
+    }
+
+    private static String blobName(int index) {
+        return String.format(Locale.ROOT, "base-%03d.safetensors", index + 1);
     }
 }

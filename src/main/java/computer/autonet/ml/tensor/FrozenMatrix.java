@@ -118,7 +118,13 @@ public final class FrozenMatrix {
 
     /** Rounds finite values to {@link Format#ENCODER_INT8}. */
     public static FrozenMatrix rounded(FloatMatrix values) {
-        return new FrozenMatrix(values.rows(), values.columns(), Format.ENCODER_INT8, new RoundedMatrix(values));
+        var bytes = ByteBuffer.allocateDirect(Math.toIntExact(RoundedMatrix.byteSize(values.rows(), values.columns())));
+        return rounded(values.rows(), values.columns(), RoundedMatrix.round(values, bytes));
+    }
+
+    /** A view of weights that are rounded already, in a direct or mapped buffer. */
+    public static FrozenMatrix rounded(int rows, int columns, ByteBuffer bytes) {
+        return new FrozenMatrix(rows, columns, Format.ENCODER_INT8, new RoundedMatrix(rows, columns, bytes));
     }
 
     private static FrozenBlock[] pack(int rows, int columns, RowReader reader) {

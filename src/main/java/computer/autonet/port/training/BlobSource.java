@@ -56,13 +56,15 @@ public interface BlobSource {
 
     /** Like {@link #readAll} for small blobs. Large ones are {@link LazyBlobs}, so that each access waits for this source. */
     default CompletionStage<Map<String, byte[]>> stream(Map<String, BlobRef> blobs) {
-        if (!LazyBlobs.suits(blobs)) {
-            return readAll(blobs);
-        }
+        return LazyBlobs.suits(blobs) ? CompletableFuture.completedFuture(lazily(blobs)) : readAll(blobs);
+    }
+
+    /** Reads a blob at each access, and waits for it. */
+    default LazyBlobs lazily(Map<String, BlobRef> blobs) {
         Map<String, Supplier<byte[]>> sources = new HashMap<>();
         blobs.forEach((name, blob) ->
                 sources.put(name, () -> read(blob).toCompletableFuture().join()));
-        return CompletableFuture.completedFuture(LazyBlobs.of(sources));
+        return LazyBlobs.of(sources);
     }
 
     /** Serves the blobs of {@code names} from {@code contents}, and reads none before it is asked for. */

@@ -106,7 +106,7 @@ public record JobModel(
             }
             return of(base, false, 0, ModelLoader.on(engine, threads, progress));
         }
-        SharedModel trained = SharedModel.read(source);
+        SharedModel trained = SharedModel.readForInference(source);
         ModelLoader.requireSupport(engine, trained.saved().manifest());
         return of(trained, quantization, ModelLoader.on(engine, threads, progress));
     }

@@ -65,6 +65,11 @@ public final class SharedModel implements AutoCloseable {
         return new SharedModel(ModelFolder.read(folder), Optional.of(folder));
     }
 
+    /** The same for a command that predicts at once, while the folder is still there. */
+    public static SharedModel readForInference(Path folder) {
+        return new SharedModel(ModelFolder.readForInference(folder), Optional.of(folder));
+    }
+
     public TrainingColumns training() {
         return training;
     }

@@ -95,7 +95,7 @@ public record ServedModels(
     /** Opens a folder that {@code train} wrote, or a Hugging Face model by folder or name. */
     public ServedModel local(String name, String source) {
         if (isTrained(source)) {
-            SavedModel saved = ModelFolder.read(Path.of(source));
+            SavedModel saved = ModelFolder.readForInference(Path.of(source));
             return open(name, saved, ModelStatistics.columnsOf(Path.of(source), saved));
         }
         var hub = new ModelHub(System.getenv(), progress);

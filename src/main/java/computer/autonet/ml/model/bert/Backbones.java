@@ -6,6 +6,7 @@ import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.ml.model.llama.DecoderBackbone;
 import computer.autonet.ml.tensor.Batching;
+import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.InputBatch;
@@ -48,6 +49,13 @@ public final class Backbones {
             return DecoderBackbone.open(folder);
         }
         return new PretrainedEncoder(folder).checkpoint();
+    }
+
+    /** The same blobs, which an encoder reads only when they are asked for. */
+    static TextBackbone.Checkpoint openForInference(Path folder) {
+        return hasPooledDecoder(folder)
+                ? DecoderBackbone.open(folder)
+                : new PretrainedEncoder(folder).checkpoint(EncoderCache.ofUser(BlobOrigin.LOCAL));
     }
 
     /** The weights that turn a decoder's state into the logit of one token. */

@@ -23,7 +23,7 @@ public final class BaseEncoder {
     /** Reads a Hugging Face folder. The weights are cut into the same blobs as for a training. */
     public static ModelFamily.Design read(Path folder, Map<String, BlobRef> textFiles) {
         Pooling pooling = SentenceEncoder.declaredPooling(folder);
-        TextBackbone.Checkpoint source = Backbones.open(folder);
+        TextBackbone.Checkpoint source = Backbones.openForInference(folder);
         ModelManifest manifest = manifest(source.backbone(), pooling, 0);
         FrozenBlobs frozen = source.weights().get();
         return new ModelFamily.Design(manifest.withFiles(frozen.references(), textFiles), frozen.contents());

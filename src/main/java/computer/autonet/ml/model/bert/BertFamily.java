@@ -13,7 +13,11 @@ import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.LazyBlobs;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Quantization;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingException.Reason;
 import computer.autonet.process.host.Request;
@@ -107,6 +111,30 @@ public final class BertFamily extends CpuFamily {
                     .values();
         });
         return design(RandomExamples.request(sample, loraRank), pretrained, Pooling.MEAN, 0.01);
+    }
+
+    /** Opens a model with the quantization of its manifest (KERNEL-19). It is not for training. */
+    public TrainableModel openForInference(SavedModel saved, EncoderCache cache, int threads) {
+        KnownAnswer.requireOnce(this);
+        TrainableModel model = build(
+                Quantization.NONE.apply(saved.manifest()),
+                saved.frozen(),
+                threads,
+                (network, frozen) -> cache.load(
+                        ((BertNetwork) network).encoder().layers(),
+                        frozen,
+                        Quantization.of(saved.manifest()),
+                        threads));
+        model.validate(saved.parameters());
+        return model;
+    }
+
+    /** Reads no blob that is produced on access. */
+    @Override
+    public TrainableModel outline(ModelManifest manifest, Map<String, byte[]> blobs) {
+        return blobs instanceof LazyBlobs
+                ? build(manifest, blobs, 1, (network, frozen) -> {})
+                : open(manifest, blobs, 1);
     }
 
     @Override

@@ -57,13 +57,15 @@ final class PretrainedEncoder {
 
     private final JsonNode json;
     private final BertConfig config;
+    private final Path path;
     private final Safetensors file;
     private final String prefix;
 
     PretrainedEncoder(Path folder) {
         this.json = ConfigFile.read(folder.resolve("config.json"));
         this.config = BertConfig.parse(json);
-        this.file = open(folder.resolve("model.safetensors"));
+        this.path = folder.resolve("model.safetensors");
+        this.file = open(path);
         // A model that was saved with a task head has its encoder under such a prefix.
         this.prefix = Stream.of("bert.", "distilbert.", "model.", "mpnet.", "roberta.")
                 .filter(candidate -> file.names().contains(candidate + renamed(EncoderShape.WORDS)))
@@ -72,13 +74,19 @@ final class PretrainedEncoder {
     }
 
     private static Safetensors open(Path path) {
-        String remedy = "use a model folder with config.json and a single model.safetensors";
         try {
             return Safetensors.open(path);
         } catch (IOException e) {
-            throw new TrainingException(
-                    Reason.RECIPE_INVALID, path + (Files.exists(path) ? " cannot be read" : " is missing"), remedy, e);
+            throw unreadable(path, e);
         }
+    }
+
+    private static TrainingException unreadable(Path path, IOException cause) {
+        return new TrainingException(
+                Reason.RECIPE_INVALID,
+                path + (Files.exists(path) ? " cannot be read" : " is missing"),
+                "use a model folder with config.json and a single model.safetensors",
+                cause);
     }
 
     EncoderShape shape() {
@@ -89,6 +97,17 @@ final class PretrainedEncoder {
     TextBackbone.Checkpoint checkpoint() {
         return new TextBackbone.Checkpoint(
                 shape(), () -> FrozenBlobs.of(FrozenWeights.encodeInParts(shape().tensors(), this::write)));
+    }
+
+    /** The same for inference: no blob stays in memory, and none is read if the cache has the hashes. */
+    TextBackbone.Checkpoint checkpoint(EncoderCache cache) {
+        return new TextBackbone.Checkpoint(shape(), () -> {
+            try {
+                return FrozenWeights.encodeLazily(shape().tensors(), this::write, cache.hashes(json, path));
+            } catch (IOException e) {
+                throw unreadable(path, e);
+            }
+        });
     }
 
     private void write(String name, int[] shape, FloatBuffer target) {

@@ -6,6 +6,7 @@ import computer.autonet.ml.model.TextBackbone;
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
+import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
@@ -40,13 +41,12 @@ public final class SentenceEncoder {
      */
     public static SentenceEncoder pretrained(Path folder, Quantization quantization, Backend backend, int threads) {
         Pooling pooling = declaredPooling(folder);
-        TextBackbone.Checkpoint source = Backbones.open(folder);
+        TextBackbone.Checkpoint source = Backbones.openForInference(folder);
         TextBackbone backbone = source.backbone();
         backbone.requireRoomToRun(Math.min(BertNetwork.MICRO_BATCH_TOKENS, backbone.positions()));
         var frozen = new FrozenWeights(source.weights().get());
         var encoder = new PooledEncoder(backbone, frozen, 0, pooling);
-        frozen.load();
-        QuantizedEncoders.round(encoder.layers(), quantization);
+        EncoderCache.ofUser(BlobOrigin.LOCAL).load(encoder.layers(), frozen, quantization, threads);
         return of(encoder, backend, threads);
     }
 

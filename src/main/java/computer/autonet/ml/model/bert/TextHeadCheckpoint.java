@@ -5,6 +5,7 @@ import computer.autonet.ml.model.DeclaredHead;
 import computer.autonet.ml.model.FrozenBlobs;
 import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.port.market.PretrainedHead;
+import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
@@ -86,14 +87,18 @@ public final class TextHeadCheckpoint {
     }
 
     /**
-     * Reads the encoder too.
+     * Hashes the encoder's weights too, unless the cache has their hashes.
      *
      * @param tokenizerLimit the longest input that the model's tokenizer allows
      */
     public ModelFamily.Design design(int tokenizerLimit) {
         EncoderShape shape = source.shape();
         int length = Math.min(tokenizerLimit, Backbones.maxTokens(shape));
-        FrozenBlobs frozen = DeclaredHead.withHead(source.checkpoint().weights().get(), tensors);
+        FrozenBlobs frozen = DeclaredHead.withHead(
+                source.checkpoint(EncoderCache.ofUser(BlobOrigin.LOCAL))
+                        .weights()
+                        .get(),
+                tensors);
         ModelManifest manifest = DeclaredHead.manifest(
                 "bert",
                 new ExampleSchema(new ExampleSchema.Tokens(shape.vocabulary(), length), target),

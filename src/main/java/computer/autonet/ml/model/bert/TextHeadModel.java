@@ -13,6 +13,7 @@ import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.tensor.TableLookup;
 import computer.autonet.port.market.PretrainedHead;
 import computer.autonet.port.market.TokenRows;
+import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
@@ -43,7 +44,8 @@ public final class TextHeadModel {
     private final Optional<Pooling> pooling;
 
     /** Opens an untrusted manifest; throws RECIPE_INVALID if it is inconsistent. */
-    public TextHeadModel(ModelManifest manifest, Map<String, byte[]> blobs, Backend backend, int threads) {
+    public TextHeadModel(
+            ModelManifest manifest, Map<String, byte[]> blobs, BlobOrigin origin, Backend backend, int threads) {
         KnownAnswer.requireOnce(new BertFamily());
         var settings = new ModelSettings(Quantization.NONE
                 .apply(manifest)
@@ -62,7 +64,7 @@ public final class TextHeadModel {
         BertFamily.requireFits(shape, tokens, 0);
         objective = Objective.of(schema);
         if (shape instanceof EncoderShape) {
-            frozen = new FrozenWeights(blobs);
+            frozen = new FrozenWeights(new FrozenBlobs(manifest.frozen(), blobs));
             encoder = shape.declare(frozen, 0);
         } else {
             byte[] headBlob = blobs.get(DeclaredHead.BLOB);
@@ -79,8 +81,7 @@ public final class TextHeadModel {
         if (encoder instanceof BertEncoder) {
             frozen.declare(Map.of(SECOND_TYPE, new int[] {1, shape.width()}));
         }
-        frozen.load();
-        QuantizedEncoders.round(encoder, Quantization.of(manifest));
+        EncoderCache.ofUser(origin).load(encoder, frozen, Quantization.of(manifest), threads);
         this.backend = backend;
         this.threads = threads;
     }

@@ -6,6 +6,7 @@ import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.Linear;
 import computer.autonet.ml.tensor.RotaryAngles;
 import computer.autonet.ml.tensor.quantized.RoundedMatrix;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,13 @@ record CpuDecoderOps(Tape tape) implements DecoderOps<CpuTensor> {
         if (weight.storage() instanceof RoundedMatrix rounded) {
             return constant(new RoundedLinear(new Linear(weight, bias), rounded).apply(tape, x.matrix()));
         }
-        if (weight.storage() instanceof FrozenMatrix.PlainRows) {
+        if (weight.storage() instanceof FrozenMatrix.PlainRows plain) {
+            // The general product would need a copy of mapped weights in the heap.
+            if (!x.needsGradient()
+                    && plain.stored().filter(ByteBuffer::isDirect).isPresent()
+                    && EncoderPass.runsOn(tape.kernels())) {
+                return constant(EncoderLinear.of(new Linear(weight, bias)).multiplyInBlocks(x.matrix(), tape.loop()));
+            }
             return LinearOp.apply(
                     tape,
                     x,

@@ -1,5 +1,7 @@
 package computer.autonet.ml.tensor.cpu;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The functions of src/main/c/encoder.h, which check nothing. A block is given by its address, and has one line of {@link
  * #BLOCK_TOKENS} values for each feature. {@code count} is the number of its tokens that are in use.
@@ -17,21 +19,21 @@ final class EncoderCalls {
     /** Replaces the block {@code x} by the layer normalization of its sum with {@code branch}, which may be 0 for none. */
     static native void normalize(int count, int width, long branch, float[] gain, float[] bias, float epsilon, long x);
 
-    /** Computes some outputs of a linear layer. {@code y} is the line of output 0, and the weights start {@code offset} floats into their array. */
+    /** Computes some outputs of a linear layer. {@code y} is the line of output 0, and the weights start {@code offset} bytes into their array, or at that address without an array. */
     static native void project(
             int count,
             int firstRow,
             int rows,
             int depth,
-            Object weights,
-            int offset,
+            @Nullable Object weights,
+            long offset,
             float[] bias,
             long x,
             long y,
             int yStride,
             boolean gelu);
 
-    /** Writes {@link RoundedLinear#GROUP_WORDS} lines for each group of features. */
+    /** Writes at most {@link RoundedLinear#lines} lines. */
     static native void round(int count, int depth, long x, long rounded);
 
     static native void projectRounded(
@@ -39,7 +41,7 @@ final class EncoderCalls {
             int firstRow,
             int rows,
             int groups,
-            int[] weights,
+            long weights,
             float[] bias,
             long rounded,
             long y,

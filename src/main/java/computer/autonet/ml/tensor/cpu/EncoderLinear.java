@@ -1,10 +1,14 @@
 package computer.autonet.ml.tensor.cpu;
 
+import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.FrozenMatrix;
 import computer.autonet.ml.tensor.Linear;
 import computer.autonet.ml.tensor.kernel.Gemm;
+import computer.autonet.ml.tensor.kernel.NativeCalls;
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.ml.tensor.quantized.RoundedMatrix;
+import java.lang.ref.Reference;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 
 /** A frozen linear layer of an {@link EncoderPass}, in float32 or {@linkplain RoundedLinear at 8 bits}. Thread-safe. */
@@ -32,7 +36,7 @@ abstract sealed class EncoderLinear permits EncoderLinear.Exact, RoundedLinear {
         this.bias = Objects.requireNonNullElseGet(layer.bias(), () -> new float[layer.outputs()]);
     }
 
-    /** It shares the arrays. Exact weights stay in their blob if they are aligned there. */
+    /** It shares the weights. Exact ones stay in their blob or mapped file if they are aligned there. */
     static EncoderLinear of(Linear layer) {
         if (layer.weight().storage() instanceof RoundedMatrix rounded) {
             return new RoundedLinear(layer, rounded);
@@ -42,11 +46,36 @@ abstract sealed class EncoderLinear permits EncoderLinear.Exact, RoundedLinear {
         }
         long size = (long) Float.BYTES * layer.outputs() * layer.inputs();
         return plain.stored()
-                .filter(bytes -> bytes.hasArray()
-                        && (bytes.arrayOffset() + bytes.position()) % Float.BYTES == 0
-                        && bytes.remaining() == size)
-                .map(bytes -> new Exact(layer, bytes.array(), (bytes.arrayOffset() + bytes.position()) / Float.BYTES))
+                .filter(bytes -> bytes.remaining() == size && isAligned(bytes))
+                .map(bytes -> bytes.isDirect()
+                        ? new Exact(layer, bytes, NativeCalls.address(bytes) + bytes.position())
+                        : new Exact(layer, bytes.array(), (long) bytes.arrayOffset() + bytes.position()))
                 .orElseGet(() -> new Exact(layer, layer.weight().dense().values(), 0));
+    }
+
+    private static boolean isAligned(ByteBuffer bytes) {
+        return bytes.isDirect()
+                ? bytes.alignmentOffset(bytes.position(), Float.BYTES) == 0
+                : bytes.hasArray() && (bytes.arrayOffset() + bytes.position()) % Float.BYTES == 0;
+    }
+
+    /** The layer alone on the native kernels, without a gradient. */
+    final FloatMatrix multiplyInBlocks(FloatMatrix x, ParallelLoop loop) {
+        FloatMatrix y = FloatMatrix.zeros(x.rows(), outputs);
+        EncoderPass.forEachBlock(
+                x.rows(), inputs + outputs + RoundedLinear.lines(inputs), loop, (block, count, scratch, inner) -> {
+                    EncoderCalls.load(
+                            count, inputs, x.values(), block * EncoderCalls.BLOCK_TOKENS * inputs, scratch.line(0));
+                    long rounded = prepare(count, scratch.line(0), scratch.line(inputs + outputs));
+                    project(count, rounded, Target.block(scratch.line(inputs)), inner);
+                    EncoderCalls.store(
+                            count,
+                            outputs,
+                            scratch.line(inputs),
+                            y.values(),
+                            block * EncoderCalls.BLOCK_TOKENS * outputs);
+                });
+        return y;
     }
 
     /** The address of a block in the form that {@link #project} reads. {@code scratch} has room for its rounded form. */
@@ -65,13 +94,13 @@ abstract sealed class EncoderLinear permits EncoderLinear.Exact, RoundedLinear {
     }
 
     static final class Exact extends EncoderLinear {
-        /** An array of floats or bytes. */
+        /** An array of floats or bytes, or a direct buffer. */
         private final Object weights;
 
-        /** Where the weights start in it, counted in floats. */
-        private final int offset;
+        /** Where the weights start in an array, counted in bytes, or their address. */
+        private final long offset;
 
-        private Exact(Linear layer, Object weights, int offset) {
+        private Exact(Linear layer, Object weights, long offset) {
             super(layer);
             this.weights = weights;
             this.offset = offset;
@@ -84,8 +113,13 @@ abstract sealed class EncoderLinear permits EncoderLinear.Exact, RoundedLinear {
 
         @Override
         void projectRows(int count, int first, int rows, long prepared, Target y) {
-            EncoderCalls.project(
-                    count, first, rows, inputs, weights, offset, bias, prepared, y.address, y.stride, y.gelu);
+            Object array = weights instanceof ByteBuffer ? null : weights;
+            try {
+                EncoderCalls.project(
+                        count, first, rows, inputs, array, offset, bias, prepared, y.address, y.stride, y.gelu);
+            } finally {
+                Reference.reachabilityFence(weights);
+            }
         }
     }
 }

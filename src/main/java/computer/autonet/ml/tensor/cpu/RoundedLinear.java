@@ -1,16 +1,15 @@
 package computer.autonet.ml.tensor.cpu;
 
-import static computer.autonet.ml.tensor.cpu.EncoderCalls.BLOCK_TOKENS;
 import static computer.autonet.ml.tensor.quantized.RoundedMatrix.GROUP;
-import static computer.autonet.ml.tensor.quantized.RoundedMatrix.GROUP_WORDS;
 import static computer.autonet.ml.tensor.quantized.RoundedMatrix.MIN_RANGE;
 
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Linear;
 import computer.autonet.ml.tensor.kernel.Gemm;
-import computer.autonet.ml.tensor.kernel.ParallelLoop;
+import computer.autonet.ml.tensor.kernel.NativeCalls;
 import computer.autonet.ml.tensor.kernel.ScalarKernels;
 import computer.autonet.ml.tensor.quantized.RoundedMatrix;
+import java.lang.ref.Reference;
 import java.util.Arrays;
 
 /**
@@ -21,6 +20,9 @@ import java.util.Arrays;
 final class RoundedLinear extends EncoderLinear {
     private static final int MAX_INPUT = 255;
 
+    /** Without VNNI, a rounded group of inputs has two levels in a word. Two floats follow. */
+    private static final int GROUP_LINES = GROUP / 2 + 2;
+
     private final RoundedMatrix weight;
 
     RoundedLinear(Linear layer, RoundedMatrix weight) {
@@ -30,7 +32,7 @@ final class RoundedLinear extends EncoderLinear {
 
     /** The lines that a rounded block of this many features takes. */
     static int lines(int features) {
-        return Gemm.ceilDiv(features, GROUP) * GROUP_WORDS;
+        return Gemm.ceilDiv(features, GROUP) * GROUP_LINES;
     }
 
     FloatMatrix apply(Tape tape, FloatMatrix x) {
@@ -105,18 +107,6 @@ final class RoundedLinear extends EncoderLinear {
         return new Grid(lowest, range / MAX_INPUT);
     }
 
-    /** The same bits on the native kernels. */
-    private FloatMatrix multiplyInBlocks(FloatMatrix x, ParallelLoop loop) {
-        FloatMatrix y = FloatMatrix.zeros(x.rows(), outputs);
-        EncoderPass.forEachBlock(x.rows(), inputs + outputs + lines(inputs), loop, (block, count, scratch, inner) -> {
-            EncoderCalls.load(count, inputs, x.values(), block * BLOCK_TOKENS * inputs, scratch.line(0));
-            long rounded = prepare(count, scratch.line(0), scratch.line(inputs + outputs));
-            project(count, rounded, Target.block(scratch.line(inputs)), inner);
-            EncoderCalls.store(count, outputs, scratch.line(inputs), y.values(), block * BLOCK_TOKENS * outputs);
-        });
-        return y;
-    }
-
     @Override
     long prepare(int count, long block, long scratch) {
         EncoderCalls.round(count, inputs, block, scratch);
@@ -125,7 +115,20 @@ final class RoundedLinear extends EncoderLinear {
 
     @Override
     void projectRows(int count, int first, int rows, long prepared, Target y) {
-        EncoderCalls.projectRounded(
-                count, first, rows, weight.groups(), weight.words(), bias, prepared, y.address(), y.stride(), y.gelu());
+        try {
+            EncoderCalls.projectRounded(
+                    count,
+                    first,
+                    rows,
+                    weight.groups(),
+                    NativeCalls.address(weight.bytes()),
+                    bias,
+                    prepared,
+                    y.address(),
+                    y.stride(),
+                    y.gelu());
+        } finally {
+            Reference.reachabilityFence(weight);
+        }
     }
 }

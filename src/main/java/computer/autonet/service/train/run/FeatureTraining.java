@@ -17,6 +17,7 @@ import computer.autonet.port.file.WorkingFolder;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.Pieces;
+import computer.autonet.port.training.BlobOrigin;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.MemoryAllowance;
@@ -180,7 +181,8 @@ public record FeatureTraining(
 
     private SoldWork work(BaseFunctions.Encoder encoder) {
         var model = (MarketFunction.Model) encoder.local().function();
-        BlobSource blobs = encoder.local().blobs();
+        // Without an origin the encoder uses the blobs that the training holds, and maps no second copy.
+        BlobSource blobs = BlobSource.from(BlobOrigin.UNKNOWN, encoder.local().blobs());
         int threads = options.settings().get(TrainOption.THREADS);
         var format = new FramedPieces(
                 new PieceFormat.Sizes(FIRST_ROWS, 1, Pieces.MAX_ROWS, Pieces.MAX_ROWS, FramedPieces.MAX_BYTES),
