@@ -8,7 +8,7 @@
 
 #include "kernels.h"
 
-/* As in EncoderCalls.java and RoundedMatrix.java. A group of weights has its levels, four in a word, and then two floats. */
+/* As in EncoderCalls.java and RoundedLinear.java. A rounded group has its levels, four in a word, and then two floats. */
 enum { BLOCK_TOKENS = 64, LEVELS = 128, LEVEL_WORDS = LEVELS / 4, GROUP_WORDS = LEVEL_WORDS + 2 };
 
 /* Where a linear layer writes: a line for each of its rows, after GELU if that is asked for. */

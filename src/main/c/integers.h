@@ -3,7 +3,8 @@
  *
  *   load_byte_pairs     widens signed bytes to 16 bits, two for each lane
  *   add_pair_products   adds the two products of the signed halves of a and b to each lane of c
- *   add_quad_products   adds the four products of the bytes of a (0 to 127) and b (-127 to 127) to each lane of c
+ *   add_quad_products   adds the four products of the bytes of a (0 to 127) and b (-127 to 127) to each lane of c;
+ *                       on x86, a may reach 255 if the sum of each pair of products fits 16 bits
  *   look_up             replaces each byte, which must be below 16, by that entry of a table
  */
 #ifndef AUTONET_INTEGERS_H

@@ -2,8 +2,8 @@
 
 Usage: heads_benchmark.py LAUNCHER SCRATCH SECONDS JOB=MODEL_FOLDER...
 Prints the figures as JSON, for float32 and for 8 bits. Runs alternate, and figures
-are medians. The export to ONNX is not timed. Texts are random words of the model's
-vocabulary, so that no row repeats.
+are medians. Neither the export to ONNX nor the start that fills Autonet's cache is
+timed. No row of an input repeats.
 """
 
 import csv
@@ -13,6 +13,7 @@ import random
 import subprocess
 import sys
 import time
+from collections.abc import Callable
 from pathlib import Path
 from statistics import median
 from typing import NamedTuple
@@ -23,13 +24,7 @@ HERE = Path(__file__).parent
 THREADS = min(8, len(os.sched_getaffinity(0)))
 RUNS = 3
 
-# The rows for each of SECONDS, and the least and the most words in each column.
-JOBS = {
-    "rerank": (200, {"query": (4, 12), "text": (40, 120)}),
-    "classify": (200, {"text": (8, 40)}),
-    "short": (1000, {"text": (4, 20)}),
-    "long": (80, {"text": (150, 300)}),
-}
+DATA = Path(os.environ.get("AUTONET_TEST_DATA") or HERE.parents[3] / "shared", "data")
 
 # The peer runs with the fastest of these graphs and tokens per batch.
 SETTINGS = [(graph, tokens) for graph in ("plain", "fused") for tokens in (512, 2048)]
@@ -43,21 +38,68 @@ class Cost(NamedTuple):
     mebibytes: float
 
 
-def write_input(job: str, tokenizer: Path, rows: int, target: Path) -> None:
-    vocabulary = json.loads(tokenizer.read_bytes())["model"]["vocab"]
-    words = sorted(w for w in vocabulary if w.isascii() and w.isalpha())
-    columns = JOBS[job][1]
-    chance = random.Random(1)
+# Gives at least this many rows, if it has them, for a model's tokenizer.json.
+Source = Callable[[int, Path], list[dict[str, str]]]
+
+
+def random_words(**columns: tuple[int, int]) -> Source:
+    """Each column has between the least and the most words of the vocabulary."""
+
+    def rows(count: int, tokenizer: Path) -> list[dict[str, str]]:
+        vocabulary = json.loads(tokenizer.read_bytes())["model"]["vocab"]
+        words = sorted(w for w in vocabulary if w.isascii() and w.isalpha())
+        chance = random.Random(1)
+        return [
+            {
+                name: " ".join(chance.choices(words, k=chance.randint(*limits)))
+                for name, limits in columns.items()
+            }
+            for _ in range(count)
+        ]
+
+    return rows
+
+
+def real_text(name: str, split: Callable[[str], list[str]]) -> Source:
+    """The different texts in a file of the test data, shuffled."""
+
+    def rows(_count: int, _tokenizer: Path) -> list[dict[str, str]]:
+        if not (DATA / name).exists():
+            sys.exit(f"{DATA / name} is missing; set AUTONET_TEST_DATA")
+        texts = split((DATA / name).read_text(encoding="utf-8"))
+        unique = sorted({text.strip() for text in texts} - {""})
+        random.Random(1).shuffle(unique)
+        return [{"text": text} for text in unique]
+
+    return rows
+
+
+def queries(table: str) -> list[str]:
+    return [row["text"] for row in csv.DictReader(table.splitlines(keepends=True))]
+
+
+def passages(book: str) -> list[str]:
+    words = book.split()
+    return [" ".join(words[i : i + 160]) for i in range(0, len(words), 160)]
+
+
+# The rows for each of SECONDS, and their source. HeadsBenchmark.java names the jobs.
+JOBS: dict[str, tuple[int, Source]] = {
+    "rerank": (200, random_words(query=(4, 12), text=(40, 120))),
+    "classify": (200, random_words(text=(8, 40))),
+    "queries": (300, real_text("banking77/train.csv", queries)),
+    "passages": (20, real_text("shakespeare/input.txt", passages)),
+    "speeches": (80, real_text("shakespeare/input.txt", lambda t: t.split("\n\n"))),
+    "words": (150, random_words(text=(4, 20))),
+}
+
+
+def write_input(rows: list[dict[str, str]], target: Path) -> Path:
     with target.open("w", newline="", encoding="utf-8") as file:
-        writer = csv.writer(file)
-        writer.writerow(columns)
-        writer.writerows(
-            [
-                " ".join(chance.choices(words, k=chance.randint(*limits)))
-                for limits in columns.values()
-            ]
-            for _ in range(rows)
-        )
+        writer = csv.DictWriter(file, rows[0].keys())
+        writer.writeheader()
+        writer.writerows(rows)
+    return target
 
 
 def timed(command: Command) -> Cost:
@@ -75,17 +117,16 @@ def timed(command: Command) -> Cost:
     )
 
 
-def peer(graphs: Path, precision: str, source: Path, target: Path) -> Command:
-    """The command with the setting that is fastest on a quarter of the rows."""
+def peer(
+    graphs: Path, precision: str, sample: Path, source: Path, target: Path
+) -> Command:
+    """The command with the setting that is fastest on the sample."""
 
     def command(setting: tuple[str, int], rows: Path) -> Command:
         graph = graphs / f"{setting[0]}-{precision}.onnx"
         files = [HERE / "onnx_encoder.py", graph, graphs / "tokenizer.json"]
         return [sys.executable, *files, rows, target, str(THREADS), str(setting[1])]
 
-    lines = source.read_bytes().splitlines(keepends=True)
-    sample = source.with_name("sample.csv")
-    sample.write_bytes(b"".join(lines[: 2 + len(lines) // 4]))
     best = min(SETTINGS, key=lambda setting: timed(command(setting, sample)).seconds)
     print(f"ONNX Runtime, {precision}: {best}", file=sys.stderr)
     return command(best, source)
@@ -108,17 +149,21 @@ def softmax(logits: np.ndarray) -> np.ndarray:
 
 
 def measure(
-    launcher: str, job: str, model: str, graphs: Path, rows: int
+    launcher: str, job: str, model: str, graphs: Path, count: int
 ) -> dict[str, float]:
-    source, ours = graphs / "input.csv", graphs / "ours.npy"
-    write_input(job, graphs / "tokenizer.json", rows, source)
-    figures: dict[str, float] = {f"{job}Rows": rows}
+    rows = JOBS[job][1](count, graphs / "tokenizer.json")[:count]
+    source, ours = write_input(rows, graphs / "input.csv"), graphs / "ours.npy"
+    sample = write_input(rows[: 1 + len(rows) // 4], graphs / "sample.csv")
+    figures: dict[str, float] = {f"{job}Rows": len(rows)}
     for precision, name in (("none", job), ("int8", f"{job}Int8")):
         theirs = graphs / f"{precision}.npy"
-        predict: Command = [launcher, "predict", model, source, "--out", ours]
-        predict += ["--no-cache", "--truncate", "--quantize", precision]
-        predict += ["--probabilities"] if job == "classify" else []
-        other = peer(graphs, precision, source, theirs)
+        flags: Command = ["--out", ours, "--no-cache", "--truncate"]
+        flags += ["--quantize", precision]
+        flags += ["--probabilities"] if job == "classify" else []
+        one_row = write_input(rows[:1], graphs / "row.csv")
+        timed([launcher, "predict", model, one_row, *flags])
+        predict: Command = [launcher, "predict", model, source, *flags]
+        other = peer(graphs, precision, sample, source, theirs)
         runs = [timed(predict) + timed(other) for _ in range(RUNS)]
         medians = [median(each) for each in zip(*runs, strict=True)]
         own, onnx = Cost(*medians[:3]), Cost(*medians[3:])
@@ -137,6 +182,18 @@ def measure(
     return figures
 
 
+def ranges(figures: dict[str, float], jobs: list[str]) -> dict[str, float]:
+    """The lowest and highest of each ratio over the jobs, for each precision."""
+    return {
+        f"{label}{precision}{ratio}": bound(
+            figures[f"{job}{precision}{ratio}"] for job in jobs
+        )
+        for label, bound in (("lowest", min), ("highest", max))
+        for precision in ("", "Int8")
+        for ratio in ("Ratio", "CpuRatio", "MemoryRatio")
+    }
+
+
 def main() -> None:
     launcher, scratch, seconds, *jobs = sys.argv[1:]
     figures: dict[str, float] = {"threads": THREADS}
@@ -147,7 +204,7 @@ def main() -> None:
             graphs.mkdir()
             timed([sys.executable, HERE / "onnx_encoder_export.py", model, graphs])
         figures |= measure(launcher, job, model, graphs, JOBS[job][0] * int(seconds))
-    print(json.dumps(figures))
+    print(json.dumps(figures | ranges(figures, [j.split("=")[0] for j in jobs])))
 
 
 if __name__ == "__main__":

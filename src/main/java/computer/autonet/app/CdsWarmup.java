@@ -40,7 +40,7 @@ import picocli.CommandLine;
 /**
  * Loads the classes that most commands use and exits, so that the launcher can archive them (CDS) and detect an
  * incomplete process kind. It needs no node and leaves no files. With {@code --train} it also trains two tiny models,
- * and serves one.
+ * serves a language model and predicts with a text encoder.
  */
 final class CdsWarmup {
     /** The exit status of a program that cannot start. */
@@ -74,6 +74,7 @@ final class CdsWarmup {
                 System.setProperty(
                         "DJL_CACHE_DIR", folder.path().resolve("engine").toString());
                 WarmupServer.chat(folder.path());
+                WarmupEncoder.predict(folder.path());
             }
         }
         System.exit(0);

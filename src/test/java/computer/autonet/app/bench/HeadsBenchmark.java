@@ -4,8 +4,10 @@ import computer.autonet.ml.hub.PretrainedModel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -22,8 +24,14 @@ record HeadsBenchmark(String name, List<Map.Entry<String, String>> jobs) impleme
                     Map.entry("rerank", "cross-encoder/ms-marco-MiniLM-L6-v2"),
                     Map.entry("classify", "distilbert/distilbert-base-uncased-finetuned-sst-2-english")));
 
-    static final HeadsBenchmark EMBEDDINGS =
-            new HeadsBenchmark("embeddings", List.of(Map.entry("short", EMBEDDER), Map.entry("long", EMBEDDER)));
+    /** Embeds the named inputs, or all if none is named. */
+    static HeadsBenchmark embeddings(List<String> parts) {
+        Set<String> inputs = new LinkedHashSet<>(List.of("queries", "passages", "speeches", "words"));
+        Benchmark.retainParts("embeddings", inputs, parts);
+        return new HeadsBenchmark(
+                "embeddings",
+                inputs.stream().map(input -> Map.entry(input, EMBEDDER)).toList());
+    }
 
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
