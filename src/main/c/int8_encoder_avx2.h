@@ -59,7 +59,7 @@ INLINE void add_rows(int vectors, int rows, const float *weights, ptrdiff_t stri
         UNROLLED for (int v = 0; v < vectors; v++) sums[v] = safe->start;
 #pragma GCC unroll 1
         for (int p = 0; p < LEVEL_WORDS; p++) {
-            const mask *inputs = (const mask *)((const char *)forms + p * sizeof forms[0][0] + safe->offsets[p]);
+            const mask *inputs = (const mask *)((const char *)forms + p * (ptrdiff_t)sizeof forms[0][0] + safe->offsets[p]);
             mask levels = (mask){0} + safe->levels[p];
             UNROLLED for (int v = 0; v < vectors; v++) sums[v] = add_quad_products(inputs[v], levels, sums[v]);
         }

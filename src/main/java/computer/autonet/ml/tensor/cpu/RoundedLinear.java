@@ -20,9 +20,6 @@ import java.util.Arrays;
 final class RoundedLinear extends EncoderLinear {
     private static final int MAX_INPUT = 255;
 
-    /** Without VNNI, a rounded group of inputs has two levels in a word. Two floats follow. */
-    private static final int GROUP_LINES = GROUP / 2 + 2;
-
     private final RoundedMatrix weight;
 
     RoundedLinear(Linear layer, RoundedMatrix weight) {
@@ -32,7 +29,7 @@ final class RoundedLinear extends EncoderLinear {
 
     /** The lines that a rounded block of this many features takes. */
     static int lines(int features) {
-        return Gemm.ceilDiv(features, GROUP) * GROUP_LINES;
+        return Gemm.ceilDiv(features, GROUP) * RoundedMatrix.GROUP_WORDS;
     }
 
     FloatMatrix apply(Tape tape, FloatMatrix x) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** LLAMA-11 */
 class EncoderCacheTest {
-    private static final List<int[]> TEXTS = Stream.of(3, 20, 1)
+    private static final List<int[]> TEXTS = Stream.of(3, 16, 1)
             .map(length -> new SplittableRandom(length).ints(length, 0, 256).toArray())
             .toList();
 
@@ -133,7 +133,8 @@ class EncoderCacheTest {
         assertThatThrownBy(() -> open(cache(BlobOrigin.NETWORK), absent(), Quantization.NONE))
                 .hasMessageContaining("lack tensor");
 
-        ByteLevelBert.write(model, 2);
+        Path other = ByteLevelBert.write(folder.resolve("other"), 2);
+        Files.write(model.resolve("model.safetensors"), Files.readAllBytes(other.resolve("model.safetensors")));
         assertThat(vectors(cache, lazy(), Quantization.NONE))
                 .isNotEqualTo(before)
                 .isEqualTo(vectors(cache, inMemory(), Quantization.NONE));
