@@ -74,6 +74,8 @@ public enum ReaderFeature {
     COMPLETE_QUESTIONS(SIXTH),
     /** Follows an encoder's tokenizer_config.json where it differs from its tokenizer.json (DATA-47). */
     TOKENIZER_SETTINGS(SIXTH),
+    /** Grows adaptive trees on a large table in a local training (TREE-09 to TREE-11). */
+    ADAPTIVE_TREES(SIXTH),
     /** Counts each column's missing values for the model's statistics. */
     GAP_STATISTICS(SIXTH),
     /** Reads 1 and 0, t and f, or yes and no as the truth values that a column spells otherwise. */

@@ -21,7 +21,7 @@ public final class TreeFitProcess {
     private static final int STEPS = 100;
 
     /** LightGBM's default size, and no sampling. */
-    private static final TreeSettings SETTINGS = new TreeSettings(31, 20, 256, 1_000, 100, 100, 0, 0);
+    private static final TreeSettings SETTINGS = new TreeSettings(31, 20, 256, 1_000, 100, 100, 0, 0, false);
 
     private TreeFitProcess() {}
 

@@ -34,7 +34,7 @@ enum SampleTarget {
     private String hash(int threads) {
         EncodedExamples examples = examples(60);
         var trees = TreesFamily.design(
-                RandomExamples.request(examples, 0), new TreeSettings(6, 2, 16, 500, 80, 60, 50, 3), 2);
+                RandomExamples.request(examples, 0), new TreeSettings(6, 2, 16, 500, 80, 60, 50, 3, false), 2);
         return this + " "
                 + new KnownAnswer(mlp(), examples, "")
                         .compute(new MlpFamily(), threads)

@@ -97,7 +97,7 @@ enum WorkSample implements Supplier<Map<String, Double>> {
                 var schema = new ExampleSchema(new ExampleSchema.Features(10, List.of(3)), new Classes(3));
                 yield TreesFamily.design(
                         RandomExamples.request(examples(schema, 1), 0),
-                        new TreeSettings(31, 3, 256, 500, 100, 100, 0, 0),
+                        new TreeSettings(31, 3, 256, 500, 100, 100, 0, 0, false),
                         STEPS);
             }
         };

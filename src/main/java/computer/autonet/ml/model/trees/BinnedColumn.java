@@ -26,21 +26,37 @@ record BinnedColumn(int input, boolean categorical, float[] thresholds, byte[] b
     private static final int MAX_QUANTILE_ROWS = 1 << 16;
     private static final int COST_PER_CELL = 20;
 
+    /** The inputs that one pass over the examples reads. Alone, each cell would cost a cache miss. */
+    private static final int GROUP = 4;
+
     /** The inputs whose rows are not all in one bin, in order. */
     static List<BinnedColumn> of(EncodedExamples examples, int numericBins, ParallelLoop loop) {
         var features = (ExampleSchema.Features) examples.schema().input();
         var columns =
                 new BinnedColumn[features.numeric() + features.categories().size()];
         loop.run(columns.length, (long) COST_PER_CELL * columns.length * examples.count(), (from, to) -> {
-            float[] values = new float[examples.count()];
-            for (int input = from; input < to; input++) {
-                TreeScorer.readColumn(examples, input, 0, values);
-                columns[input] = input < features.numeric()
-                        ? ofNumbers(input, values, numericBins)
-                        : ofCategories(input, values, features.categories().get(input - features.numeric()));
+            float[][] group = new float[Math.min(to - from, GROUP)][examples.count()];
+            for (int first = from; first < to; first += GROUP) {
+                int end = Math.min(to, first + GROUP);
+                read(examples, first, end, group);
+                for (int input = first; input < end; input++) {
+                    float[] values = group[input - first];
+                    columns[input] = input < features.numeric()
+                            ? ofNumbers(input, values, numericBins)
+                            : ofCategories(input, values, features.categories().get(input - features.numeric()));
+                }
             }
         });
         return Arrays.stream(columns).filter(BinnedColumn::varies).toList();
+    }
+
+    private static void read(EncodedExamples examples, int firstInput, int endInput, float[][] group) {
+        int numeric = ((ExampleSchema.Features) examples.schema().input()).numeric();
+        for (int row = 0; row < examples.count(); row++) {
+            for (int input = firstInput; input < endInput; input++) {
+                group[input - firstInput][row] = TreeScorer.cell(examples, numeric, row, input);
+            }
+        }
     }
 
     private static BinnedColumn ofNumbers(int input, float[] values, int maxBins) {
@@ -78,8 +94,34 @@ record BinnedColumn(int input, boolean categorical, float[] thresholds, byte[] b
                 sample[count++] = Math.max(-Tree.MAX_VALUE, Math.min(Tree.MAX_VALUE, value));
             }
         }
-        Arrays.sort(sample, 0, count);
-        return Arrays.copyOf(sample, count);
+        return sorted(Arrays.copyOf(sample, count));
+    }
+
+    /** A radix sort, which takes a fraction of the time of {@link Arrays#sort(float[])}. */
+    private static float[] sorted(float[] values) {
+        float[] scratch = new float[values.length];
+        for (int shift = 0; shift < Integer.SIZE; shift += 2 * Byte.SIZE) {
+            sortByDigit(values, shift, scratch);
+            sortByDigit(scratch, shift + Byte.SIZE, values);
+        }
+        return values;
+    }
+
+    private static void sortByDigit(float[] values, int shift, float[] target) {
+        int[] next = new int[(1 << Byte.SIZE) + 1];
+        for (float value : values) {
+            next[digit(value, shift) + 1]++;
+        }
+        for (int digit = 1; digit < next.length; digit++) {
+            next[digit] += next[digit - 1];
+        }
+        for (float value : values) {
+            target[next[digit(value, shift)]++] = value;
+        }
+    }
+
+    private static int digit(float value, int shift) {
+        return ((orderKey(value) ^ Integer.MIN_VALUE) >>> shift) & 0xff;
     }
 
     /** The first threshold lies below all ordinary numbers, so that a split can separate the missing ones from the rest. */

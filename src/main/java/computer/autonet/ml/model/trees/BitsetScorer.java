@@ -134,10 +134,15 @@ final class BitsetScorer {
                 upper |= sets[set];
                 sets[set - half] |= sets[set];
             }
-            for (int i = 0; i < Long.BYTES; i++) {
-                setNumbers[i] = 2 * setNumbers[i] + SPREAD[(int) (upper >>> (Byte.SIZE * i)) & 0xff];
-            }
+            appendBit(upper, setNumbers, 0);
             end = half;
+        }
+    }
+
+    /** Doubles the numbers of 64 rows, which are the bytes of eight words, and adds each row's bit. */
+    static void appendBit(long bits, long[] numbers, int from) {
+        for (int i = 0; i < Long.BYTES; i++) {
+            numbers[from + i] = 2 * numbers[from + i] + SPREAD[(int) (bits >>> (Byte.SIZE * i)) & 0xff];
         }
     }
 

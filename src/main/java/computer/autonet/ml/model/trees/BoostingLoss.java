@@ -1,7 +1,9 @@
 package computer.autonet.ml.model.trees;
 
 import computer.autonet.ml.model.ClassWeights;
-import computer.autonet.ml.tensor.ScalarMath;
+import computer.autonet.ml.tensor.kernel.CpuFeatures;
+import computer.autonet.ml.tensor.kernel.Kernels;
+import computer.autonet.ml.tensor.kernel.ScalarKernels;
 import computer.autonet.port.training.Distribution;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
@@ -18,6 +20,10 @@ final class BoostingLoss {
     /** Under a log link, the Newton step for a label far above its prediction would overshoot. */
     private static final double MAX_LOG_STEP = 2;
 
+    /** Fewer do not repay loading the faster kernels. */
+    private static final int MIN_SIMD_ROWS = 50_000;
+
+    private final Kernels kernels;
     private final EncodedExamples examples;
     private final Distribution distribution;
     private final boolean tags;
@@ -37,6 +43,7 @@ final class BoostingLoss {
 
     BoostingLoss(EncodedExamples examples, ClassWeights classWeights) {
         this.examples = examples;
+        kernels = examples.count() < MIN_SIMD_ROWS ? ScalarKernels.INSTANCE : CpuFeatures.kernels();
         distribution = examples.schema().target() instanceof ExampleSchema.Regression number
                 ? number.distribution()
                 : Distribution.NORMAL;
@@ -129,10 +136,19 @@ final class BoostingLoss {
             }
         }
         for (float[] output : scores) {
+            exponentiate(output);
             for (int row = 0; row < softmaxSums.length; row++) {
-                softmaxSums[row] += ScalarMath.exp(output[row] - largestScores[row]);
+                softmaxSums[row] += gradients[row];
             }
         }
+    }
+
+    /** Overwrites the gradients with the softmax's numerators. */
+    private void exponentiate(float[] scores) {
+        for (int row = 0; row < largestScores.length; row++) {
+            gradients[row] = scores[row] - largestScores[row];
+        }
+        kernels.exp(gradients, 0, largestScores.length);
     }
 
     /** The derivatives by one output's scores, which must be those of {@link #beginStep}. They are valid until the next call. */
@@ -172,7 +188,11 @@ final class BoostingLoss {
 
     private void logistic(float[] scores) {
         for (int row = 0; row < targets.length; row++) {
-            float odds = ScalarMath.exp(scores[row] > MAX_LOGIT ? MAX_LOGIT : scores[row]);
+            gradients[row] = Math.min(scores[row], MAX_LOGIT);
+        }
+        kernels.exp(gradients, 0, gradients.length);
+        for (int row = 0; row < targets.length; row++) {
+            float odds = gradients[row];
             float negative = 1 / (1 + odds);
             float positive = odds * negative;
             float weight = weights[row];
@@ -182,10 +202,12 @@ final class BoostingLoss {
     }
 
     private void softmax(int output, float[] scores) {
+        exponentiate(scores);
         for (int row = 0; row < targets.length; row++) {
-            int label = (int) targets[row];
-            float probability = ScalarMath.exp(scores[row] - largestScores[row]) / softmaxSums[row];
-            gradients[row] = weights[row] * (probability - (label == output ? 1 : 0));
+            float probability = gradients[row] / softmaxSums[row];
+            // Labels are whole numbers, so this is 1 for the output's class and otherwise 0, without a branch.
+            float truth = Math.max(0, 1 - Math.abs(targets[row] - output));
+            gradients[row] = weights[row] * (probability - truth);
             hessians[row] = weights[row] * probability * (1 - probability);
         }
     }

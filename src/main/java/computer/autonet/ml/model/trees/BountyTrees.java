@@ -38,7 +38,7 @@ public final class BountyTrees {
         ModelManifest old = created.manifest();
         int leaves = Math.min(LEAVES, TreeSettings.maxLeaves(old.schema(), BINS));
         int penalty = BoostingLoss.outputs(old.schema()) == 1 ? PENALTY_MILLIS : CLASS_PENALTY_MILLIS;
-        return constant(created, rows, new TreeSettings(leaves, 10, BINS, penalty, 100, 70, 25, 0));
+        return constant(created, rows, new TreeSettings(leaves, 10, BINS, penalty, 100, 70, 25, 0, false));
     }
 
     private static SavedModel constant(SavedModel created, EncodedExamples rows, TreeSettings settings) {

@@ -79,8 +79,13 @@ final class ColumnBundle {
         }
     }
 
-    /** Adds the sums by code, which start at {@code from}, to each column's bins. */
+    /** Adds the sums by code, which start at {@code from}, to each column's bins, which must be zero. */
     void distribute(long[] sums, int from, Histograms layout, long[] histogram) {
+        int[] first = members.get(0).bins();
+        if (members.size() == 1 && first[combinations - 1] - first[0] == combinations - 1) {
+            System.arraycopy(sums, from, histogram, layout.offset(members.get(0).column()) + first[0], combinations);
+            return;
+        }
         for (int member = 0; member < members.size(); member++) {
             int offset = layout.offset(members.get(member).column());
             int[] bins = binsByCode.get(member);

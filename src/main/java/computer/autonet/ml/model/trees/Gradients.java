@@ -9,10 +9,13 @@ package computer.autonet.ml.model.trees;
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 record Gradients(long[] packed, double gradientUnit, double hessianUnit) {
     /** The units of all rows together. Rounding adds at most one per row, so no sum overflows an int. */
-    private static final double TOTAL_UNITS = 1 << 30;
+    static final double TOTAL_UNITS = 1 << 30;
 
     /** Keeps the units positive when every row is fitted exactly. */
     private static final double MIN_TOTAL = 1e-20;
+
+    /** Adding it rounds as {@link Math#rint} does, and leaves the integer in the low bits. */
+    private static final double ROUNDER = 0x1.8p52;
 
     /** Overwrites {@code packed}, which the result then uses. */
     static Gradients quantize(float[] gradients, float[] hessians, long[] packed) {
@@ -25,10 +28,14 @@ record Gradients(long[] packed, double gradientUnit, double hessianUnit) {
         double gradientScale = TOTAL_UNITS / gradientTotal;
         double hessianScale = TOTAL_UNITS / hessianTotal;
         for (int row = 0; row < packed.length; row++) {
-            packed[row] =
-                    ((long) Math.rint(gradients[row] * gradientScale) << 32) + (int) (hessians[row] * hessianScale) + 1;
+            packed[row] = pack(gradients[row] * gradientScale, hessians[row] * hessianScale);
         }
         return new Gradients(packed, gradientTotal / TOTAL_UNITS, hessianTotal / TOTAL_UNITS);
+    }
+
+    /** Rounds a row's gradient to the nearest unit, and its Hessian to the next higher one. */
+    static long pack(double gradient, double hessian) {
+        return (Double.doubleToRawLongBits(gradient + ROUNDER) << 32) + (int) hessian + 1;
     }
 
     /** The gradient of a packed sum, in units. */

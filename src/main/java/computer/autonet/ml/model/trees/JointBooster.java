@@ -50,7 +50,6 @@ public final class JointBooster {
     private final float[][] scores;
 
     private final int[] scratch;
-    private final RowPartition unsampled;
     /** Its algorithm is specified, so members draw the same on every JDK. */
     private final Random random = new Random(1);
 
@@ -75,7 +74,8 @@ public final class JointBooster {
                 100,
                 COLUMN_PERCENT,
                 0,
-                Math.min(WARM_UP_ROUNDS, rounds / 3));
+                Math.min(WARM_UP_ROUNDS, rounds / 3),
+                false);
         manifest = TreesFamily.design(request, settings, 1 + rounds).manifest();
         columns = new ArrayList<>(bins.columns(settings.bins()));
         double maxHessian = regression ? 1 : MAX_LOGIT_HESSIAN;
@@ -87,7 +87,6 @@ public final class JointBooster {
                 new ParallelLoop(1));
         loss = bins.own().map(examples -> new BoostingLoss(examples, ClassWeights.UNIFORM));
         scratch = new int[bins.ownRows()];
-        unsampled = new RowPartition(scratch);
         for (int output = 0; output < scores.length; output++) {
             Arrays.fill(scores[output], bins.prior(output));
             finished.add(new Tree.Builder(1).build(bins.prior(output)));
@@ -130,7 +129,7 @@ public final class JointBooster {
 
     private JointTree newTree() {
         var rows = new RowPartition(scratch);
-        rows.sample(100, new SplittableRandom(0), unsampled);
+        rows.sample(100, new SplittableRandom(0));
         return new JointTree(rules, rows, growing.size() + 1);
     }
 

@@ -41,6 +41,14 @@ final class PackedBins {
         }
     }
 
+    /** Shares the bins, and has its own sums. */
+    PackedBins(PackedBins shared) {
+        bundles = shared.bundles;
+        wordsPerRow = shared.wordsPerRow;
+        words = shared.words;
+        sums = new long[wordsPerRow][Long.BYTES * CODES];
+    }
+
     private List<ColumnBundle> bundlesOf(int word) {
         return bundles.subList(Long.BYTES * word, Math.min(bundles.size(), Long.BYTES * (word + 1)));
     }

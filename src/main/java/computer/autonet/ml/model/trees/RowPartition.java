@@ -16,17 +16,21 @@ final class RowPartition {
         rows = new int[scratch.length];
     }
 
-    /** Starts a tree: each row goes to leaf 0 here with the given chance, and otherwise to leaf 0 of {@code rest}. */
-    void sample(int percent, SplittableRandom random, RowPartition rest) {
+    /** Starts a tree: each row goes to leaf 0 with the given chance. */
+    void sample(int percent, SplittableRandom random) {
         long limit = ((long) percent << 32) / 100;
         int count = 0;
         for (int row = 0; row < rows.length; row++) {
             rows[count] = row;
-            rest.rows[row - count] = row;
             count += (int) (((random.nextLong() >>> 32) - limit) >>> 63);
         }
         ends[0] = count;
-        rest.ends[0] = rows.length - count;
+    }
+
+    /** Starts a tree with the sampler's rows in leaf 0, and returns their gradients. */
+    Gradients sample(GradientSampler sampler, Gradients all, SplittableRandom random) {
+        ends[0] = sampler.draw(all, random, rows);
+        return sampler.weigh(all, rows, ends[0]);
     }
 
     /** Keeps the rows whose bin has a 1 in {@code goesLeft}, and moves the others to {@code newLeaf}. */

@@ -29,6 +29,9 @@ final class SplitSearch {
         boolean allows(int column, int bin, boolean missingLeft);
     }
 
+    /** The bins between the thresholds of a coarse search. */
+    private static final int STRIDE = 8;
+
     private final Histograms layout;
     private final long[] histogram;
     private final long total;
@@ -59,17 +62,68 @@ final class SplitSearch {
 
     /** Tries every threshold or category of a column. */
     void tryAll(int column) {
+        tryRange(column, 1, layout.columns().get(column).thresholds().length, 0);
+    }
+
+    /** @param below the sum of the numeric bins from 1 up to {@code first}, exclusive */
+    private void tryRange(int column, int first, int last, long below) {
         int offset = layout.offset(column);
-        BinnedColumn binned = layout.columns().get(column);
-        long missing = binned.categorical() ? 0 : histogram[offset];
-        long left = 0;
-        for (int bin = 1; bin <= binned.thresholds().length; bin++) {
+        boolean categorical = layout.columns().get(column).categorical();
+        long missing = categorical ? 0 : histogram[offset];
+        long left = below;
+        for (int bin = first; bin <= last; bin++) {
             long sum = histogram[offset + bin];
             if (sum != 0 || bin == 1) {
-                left = binned.categorical() ? sum : left + sum;
+                left = categorical ? sum : left + sum;
                 tryBothSides(column, bin, left, missing);
             }
         }
+    }
+
+    /** As {@link #tryAll}, but among many thresholds it tries every eighth and the last, and then those around the best (TREE-10). */
+    void tryCoarseThenFine(int column) {
+        BinnedColumn binned = layout.columns().get(column);
+        int last = binned.thresholds().length;
+        if (binned.categorical() || last <= 4 * STRIDE) {
+            tryAll(column);
+            return;
+        }
+        int offset = layout.offset(column);
+        long missing = histogram[offset];
+        long left = histogram[offset + 1];
+        double peak = coarseScore(left, missing);
+        int peakBin = 1;
+        long belowPeak = 0;
+        int first = 1;
+        for (int previous = 1; previous < last; previous += STRIDE) {
+            int bin = Math.min(last, previous + STRIDE);
+            long below = left;
+            for (int next = previous + 1; next <= bin; next++) {
+                left += histogram[offset + next];
+            }
+            double score = coarseScore(left, missing);
+            if (score > peak) {
+                peak = score;
+                peakBin = bin;
+                first = previous + 1;
+                belowPeak = below;
+            }
+        }
+        tryRange(column, first, Math.min(last, peakBin + STRIDE - 1), belowPeak);
+    }
+
+    private double coarseScore(long left, long missing) {
+        double score = allowedScore(left);
+        return missing == 0 ? score : Math.max(score, allowedScore(left + missing));
+    }
+
+    /** 0 if a side is too small. */
+    private double allowedScore(long left) {
+        return fits(left) ? score(left) + score(total - left) : 0;
+    }
+
+    private boolean fits(long left) {
+        return Gradients.hessian(left) >= minHessian && Gradients.hessian(total - left) >= minHessian;
     }
 
     /** Tries one threshold of a numeric column, at {@code position} from 0 to 1 between the leaf's first and last bin. */
@@ -102,7 +156,7 @@ final class SplitSearch {
     }
 
     private void consider(int column, int bin, boolean missingLeft, long left) {
-        if (Gradients.hessian(left) >= minHessian && Gradients.hessian(total - left) >= minHessian) {
+        if (fits(left)) {
             double score = score(left) + score(total - left);
             checksum += Double.doubleToRawLongBits(score);
             if (score > bestScore && filter.allows(column, bin, missingLeft)) {

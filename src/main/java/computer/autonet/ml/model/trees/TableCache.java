@@ -8,6 +8,7 @@ import computer.autonet.protocol.learning.TreeEnsemble;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The bins and scores of recently used example sets, so that a round evaluates only its new trees. Scores are summed in tree order,
@@ -42,13 +43,25 @@ final class TableCache {
 
     private final int numericBins;
     private final ParallelLoop loop;
+    private @Nullable BinnedTable latest;
+    private @Nullable BlobId latestId;
 
     TableCache(int numericBins, ParallelLoop loop) {
         this.numericBins = numericBins;
         this.loop = loop;
     }
 
-    synchronized List<BinnedColumn> columns(EncodedExamples examples) {
+    /** Only the latest table keeps its further layouts, which take twice the memory of its columns. */
+    synchronized BinnedTable table(EncodedExamples examples) {
+        if (latest == null || !examples.id().equals(latestId)) {
+            latest = null;
+            latest = BinnedTable.of(columns(examples), examples.count());
+            latestId = examples.id();
+        }
+        return latest;
+    }
+
+    private List<BinnedColumn> columns(EncodedExamples examples) {
         for (int i = 0; i < entries.size(); i++) {
             if (entries.get(i) instanceof Bins bins && bins.examples().equals(examples.id())) {
                 entries.add(entries.remove(i));

@@ -30,6 +30,18 @@ record TreeDefaults(ExampleSchema schema, long rows) {
     /** A lone solver's tree chooses its splits on at most about this many rows; more hardly improve them. */
     private static final long MAX_SAMPLED_ROWS = 300_000;
 
+    /** A file of 100,000 rows keeps more than this for training. */
+    private static final int ADAPTIVE_ROWS = 75_000;
+
+    /** The rows of an adaptive tree's sample, at most. */
+    private static final long ADAPTIVE_SAMPLE = 100_000;
+
+    /** With more, each leaf takes longer to search and finds more splits by chance, so adaptive trees are half as large. */
+    private static final int MANY_INPUTS = 50;
+
+    private static final int ADAPTIVE_ROUNDS = 40;
+    private static final int ADAPTIVE_RATE_MICROS = 240_000;
+
     private static final int FULL_PENALTY_ROWS_PER_CLASS = 80;
 
     /** The largest model that a gateway serves. */
@@ -75,7 +87,8 @@ record TreeDefaults(ExampleSchema schema, long rows) {
                 70,
                 columnPercent,
                 randomPercent,
-                WARM_UP_STEPS);
+                WARM_UP_STEPS,
+                false);
     }
 
     /** A class of few rows has a small Hessian. The full penalty would outweigh it, and the last round would end underfitted. */
@@ -94,7 +107,12 @@ record TreeDefaults(ExampleSchema schema, long rows) {
      * The schedule of a lone solver, which grows the trees of three at a third of their rate. A tiny table's time goes into the rounds
      * themselves, so it gets few. A large table is as well fitted by fewer trees at a higher rate.
      */
-    ModelFamily.Hyperparameters localSchedule(TreeEnsemble.Shape shape) {
+    ModelFamily.Hyperparameters localSchedule(TreeEnsemble.Shape shape, boolean adaptive) {
+        if (adaptive && rows >= ADAPTIVE_ROWS) {
+            // Each round copies and hashes the room for all trees, and several outputs multiply it.
+            ModelFamily.Hyperparameters lone = schedule(shape, 1, shape.outputs() == 1 ? ADAPTIVE_ROUNDS : MAX_ROUNDS);
+            return schedule(lone.rounds(), lone.steps(), ADAPTIVE_RATE_MICROS);
+        }
         ModelFamily.Hyperparameters usual = schedule(shape, USUAL_SOLVERS, MAX_ROUNDS);
         int steps = USUAL_SOLVERS * usual.steps();
         if (rows < TINY_ROWS) {
@@ -107,8 +125,11 @@ record TreeDefaults(ExampleSchema schema, long rows) {
         return schedule((int) Math.min(usual.rounds(), affordable), Math.min(steps, 50), 150_000);
     }
 
-    /** The settings for {@link #localSchedule}. */
-    TreeSettings local(TreeSettings usual) {
+    /** The settings for {@link #localSchedule}. Without {@code adaptive} they are those of release 0.6, whose runs may continue. */
+    TreeSettings local(TreeSettings usual, boolean adaptive) {
+        if (adaptive && rows >= ADAPTIVE_ROWS) {
+            return adaptive(usual);
+        }
         if (rows < LARGE_ROWS) {
             return usual;
         }
@@ -121,7 +142,24 @@ record TreeDefaults(ExampleSchema schema, long rows) {
                 (int) Math.min(usual.rowPercent(), 100 * MAX_SAMPLED_ROWS / shardRows),
                 usual.columnPercent(),
                 usual.randomPercent(),
-                25);
+                25,
+                false);
+    }
+
+    private TreeSettings adaptive(TreeSettings usual) {
+        long fitting = EncodedExamples.MAX_LOCAL_BYTES
+                / (Integer.BYTES + schema.input().maxBytes());
+        long shardRows = Math.min(Math.min(rows, EncodedExamples.MAX_COUNT), fitting);
+        return new TreeSettings(
+                TreeSettings.inputs(schema) > MANY_INPUTS ? Math.max(2, usual.leaves() / 2) : usual.leaves(),
+                usual.minRows(),
+                usual.bins(),
+                30 * usual.penaltyMillis(),
+                (int) Math.min(50, 100 * ADAPTIVE_SAMPLE / shardRows),
+                (100 + usual.columnPercent()) / 2,
+                usual.randomPercent() * 3 / 5,
+                0,
+                true);
     }
 
     private ModelFamily.Hyperparameters schedule(TreeEnsemble.Shape shape, int solvers, int wanted) {

@@ -2,6 +2,8 @@ package computer.autonet.ml.model.trees;
 
 import computer.autonet.ml.tensor.kernel.ParallelLoop;
 import computer.autonet.protocol.learning.Tree;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,35 +15,29 @@ import java.util.stream.IntStream;
 
 /** Grows trees on one binned table, always splitting the leaf with the largest gain (TREE-06). It reuses its buffers between trees. */
 final class TreeGrower {
-
-    /** The columns of a smaller table stay in the processor's cache. */
-    private static final int MIN_PACKED_ROWS = 50_000;
-
     private final TreeSettings settings;
     private final boolean privateRows;
     private final List<BinnedColumn> columns;
     private final Optional<PackedBins> packed;
     private final Supplier<ParallelLoop> loop;
     private final RowPartition sampled;
-    private final RowPartition unsampled;
+    private final RowLeaves rowLeaves;
+    private final Optional<GradientSampler> sampler;
     private final long[][] leafHistograms;
     private long checksum;
 
     /** @param loop gives the threads that the next tree may use */
-    TreeGrower(
-            TreeSettings settings,
-            boolean privateRows,
-            List<BinnedColumn> columns,
-            int rows,
-            Supplier<ParallelLoop> loop) {
+    TreeGrower(TreeSettings settings, boolean privateRows, BinnedTable table, Supplier<ParallelLoop> loop) {
         this.settings = settings;
         this.privateRows = privateRows;
-        this.columns = columns;
+        columns = table.columns();
         this.loop = loop;
-        packed = rows < MIN_PACKED_ROWS ? Optional.empty() : Optional.of(new PackedBins(columns, rows));
-        int[] scratch = new int[rows];
-        sampled = new RowPartition(scratch);
-        unsampled = new RowPartition(scratch);
+        packed = table.packed().map(PackedBins::new);
+        sampled = new RowPartition(new int[table.rows()]);
+        rowLeaves = new RowLeaves(table.planes(), table.rows(), settings.leaves());
+        sampler = settings.adaptive()
+                ? Optional.of(new GradientSampler(table.rows(), settings.sampleSize(table.rows())))
+                : Optional.empty();
         leafHistograms = new long[settings.leaves()][0];
     }
 
@@ -51,17 +47,33 @@ final class TreeGrower {
      * @param leafValue turns a leaf's Newton step into its value
      */
     Tree grow(Gradients gradients, SplittableRandom random, DoubleUnaryOperator leafValue, float[] scores) {
-        sampled.sample(settings.rowPercent(), random, unsampled);
-        var growth = new Growth(gradients, random);
+        var growth = new Growth(sample(gradients, random), random);
         growth.splitLeaves();
+        rowLeaves.assign(growth.splits);
+        double[] steps = steps(growth.splits, gradients);
         float[] values = new float[growth.leaves];
         for (int leaf = 0; leaf < values.length; leaf++) {
-            long sum = growth.sums[leaf] + unsampled.sum(leaf, gradients);
-            values[leaf] = (float) leafValue.applyAsDouble(gradients.newtonStep(sum, settings.penalty()));
-            sampled.addToScores(leaf, values[leaf], scores);
-            unsampled.addToScores(leaf, values[leaf], scores);
+            values[leaf] = (float) leafValue.applyAsDouble(steps[leaf]);
         }
+        rowLeaves.addToScores(values, scores);
         return growth.tree.build(values);
+    }
+
+    private double[] steps(List<SplitSearch.Split> splits, Gradients gradients) {
+        RowLeaves.Totals totals = rowLeaves.totals(gradients);
+        return settings.adaptive()
+                ? DampedSteps.of(splits, totals, gradients, settings.penalty())
+                : Arrays.stream(totals.sums(), 0, splits.size() + 1)
+                        .mapToDouble(sum -> gradients.newtonStep(sum, settings.penalty()))
+                        .toArray();
+    }
+
+    private Gradients sample(Gradients gradients, SplittableRandom random) {
+        if (sampler.isPresent()) {
+            return sampled.sample(sampler.get(), gradients, random);
+        }
+        sampled.sample(settings.rowPercent(), random);
+        return gradients;
     }
 
     /** A checksum of all splits tried since the last call, including the discarded ones. */
@@ -83,6 +95,7 @@ final class TreeGrower {
         private final PriorityQueue<SplitSearch.Split> candidates =
                 new PriorityQueue<>(Comparator.comparingDouble((SplitSearch.Split split) -> -split.gain())
                         .thenComparingInt(SplitSearch.Split::leaf));
+        private final List<SplitSearch.Split> splits = new ArrayList<>();
         private int leaves = 1;
 
         Growth(Gradients gradients, SplittableRandom random) {
@@ -106,9 +119,8 @@ final class TreeGrower {
             int left = split.leaf();
             int right = leaves++;
             tree.split(left, split.column().input(), split.threshold(), split.missingLeft());
-            byte[] goesLeft = split.goesLeft();
-            sampled.split(left, right, split.column().bins(), goesLeft);
-            unsampled.split(left, right, split.column().bins(), goesLeft);
+            splits.add(split);
+            sampled.split(left, right, split.column().bins(), split.goesLeft());
             sums[right] = sums[left] - split.leftSum();
             sums[left] = split.leftSum();
             if (leaves < settings.leaves() && (canSplit(left) || canSplit(right))) {
@@ -146,6 +158,8 @@ final class TreeGrower {
                 int column = drawColumn(i);
                 if (randomThresholds && !columns.get(column).categorical()) {
                     search.tryOne(column, uniform());
+                } else if (settings.adaptive()) {
+                    search.tryCoarseThenFine(column);
                 } else {
                     search.tryAll(column);
                 }

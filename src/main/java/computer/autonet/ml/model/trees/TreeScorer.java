@@ -64,10 +64,13 @@ final class TreeScorer {
     static void readColumn(EncodedExamples examples, int input, int firstRow, float[] values) {
         int numeric = ((ExampleSchema.Features) examples.schema().input()).numeric();
         for (int i = 0; i < values.length; i++) {
-            values[i] = input < numeric
-                    ? examples.numeric(firstRow + i, input)
-                    : examples.category(firstRow + i, input - numeric);
+            values[i] = cell(examples, numeric, firstRow + i, input);
         }
+    }
+
+    /** A row's number or category code. The first {@code numeric} inputs are numbers. */
+    static float cell(EncodedExamples examples, int numeric, int row, int input) {
+        return input < numeric ? examples.numeric(row, input) : examples.category(row, input - numeric);
     }
 
     private void descend(Tree tree, int node, int from, int to, float[] scores) {

@@ -6,6 +6,7 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.protocol.learning.Tree;
 import computer.autonet.protocol.learning.TreeEnsemble;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * How trees are grown (TREE-06).
@@ -18,6 +19,7 @@ import java.util.Map;
  * @param columnPercent the share of the inputs that a split chooses from
  * @param randomPercent the share of trees that try one random threshold per numeric input, which smooths the model
  * @param warmUpSteps the model's size from which trees get the full learning rate
+ * @param adaptive whether it grows trees by the rules for large tables (TREE-09 to TREE-11)
  */
 public record TreeSettings(
         int leaves,
@@ -27,11 +29,18 @@ public record TreeSettings(
         int rowPercent,
         int columnPercent,
         int randomPercent,
-        int warmUpSteps) {
+        int warmUpSteps,
+        boolean adaptive) {
     /** The histograms of all leaves together then take 256 MiB. */
     private static final int MAX_HISTOGRAM_BINS = 1 << 25;
 
     private static final double FIRST_RATE_SHARE = 0.2;
+
+    /** A model of a large table may continue on a small one. */
+    private static final int MIN_SAMPLE = 20_000;
+
+    /** It is left out while it is off, as in the manifests of release 0.6. */
+    private static final String ADAPTIVE = "adaptive";
 
     /** Reads a manifest's settings; throws RECIPE_INVALID if one is missing or out of range. */
     static TreeSettings read(ModelSettings settings) {
@@ -43,11 +52,12 @@ public record TreeSettings(
                 settings.integer("row-percent", 1, 100),
                 settings.integer("column-percent", 1, 100),
                 settings.integer("random-percent", 0, 100),
-                settings.integer("warm-up", 0, Tree.MAX_VALUE));
+                settings.integer("warm-up", 0, Tree.MAX_VALUE),
+                settings.has(ADAPTIVE) && settings.integer(ADAPTIVE, 1, 1) == 1);
     }
 
     Map<String, String> toMap() {
-        return Map.of(
+        Map<String, String> map = new TreeMap<>(Map.of(
                 "leaves",
                 String.valueOf(leaves),
                 "min-rows",
@@ -63,7 +73,16 @@ public record TreeSettings(
                 "random-percent",
                 String.valueOf(randomPercent),
                 "warm-up",
-                String.valueOf(warmUpSteps));
+                String.valueOf(warmUpSteps)));
+        if (adaptive) {
+            map.put(ADAPTIVE, "1");
+        }
+        return map;
+    }
+
+    /** The rows that an adaptive tree samples (TREE-09). */
+    int sampleSize(int rows) {
+        return Math.max(Math.min(rows, MIN_SAMPLE), rows * rowPercent / 100);
     }
 
     double penalty() {

@@ -135,18 +135,30 @@ public final class TreesFamily extends ReproducibleFamily implements BoostedFami
 
     @Override
     public Hyperparameters localDefaults(ModelManifest manifest, long exampleCount, int solvers) {
-        return new TreeDefaults(manifest.schema(), exampleCount).localSchedule(shape(manifest));
+        return new TreeDefaults(manifest.schema(), exampleCount).localSchedule(shape(manifest), isAdaptive(manifest));
     }
 
-    /** A new model with the settings that suit the {@link #localDefaults} for this many rows. */
-    public static SavedModel withLocalSettings(SavedModel model, long rows) {
+    /** Whether the model consists of trees that are grown by the rules for large tables (TREE-09 to TREE-11). */
+    public static boolean isAdaptive(ModelManifest manifest) {
+        return manifest.family().equals(NAME)
+                && TreeSettings.read(new ModelSettings(manifest.settings())).adaptive();
+    }
+
+    /**
+     * A new model with the settings that suit the {@link #localDefaults} for this many rows.
+     *
+     * @param adaptive whether a large table gets adaptive trees
+     */
+    public static SavedModel withLocalSettings(SavedModel model, long rows, boolean adaptive) {
         ModelManifest manifest = model.manifest();
         TreeSettings local = new TreeDefaults(manifest.schema(), rows)
-                .local(TreeSettings.read(new ModelSettings(manifest.settings())));
+                .local(TreeSettings.read(new ModelSettings(manifest.settings())), adaptive);
         for (var setting : local.toMap().entrySet()) {
             manifest = manifest.withSetting(setting.getKey(), setting.getValue());
         }
-        return new SavedModel(manifest, model.frozen(), model.preprocessing(), model.parameters());
+        int capacity = shape(model.manifest()).capacity();
+        return holding(
+                model, manifest, new TreeEnsemble(local.shape(manifest.schema()).withCapacity(capacity), List.of()));
     }
 
     @Override
@@ -237,7 +249,11 @@ public final class TreesFamily extends ReproducibleFamily implements BoostedFami
                     "this model can hold " + min + " to " + maxCapacity(old) + " boosting steps, not " + steps,
                     "change --rounds, --steps or --solvers");
         }
-        TreeEnsemble resized = ensemble.withCapacity(steps);
+        return holding(model, old, ensemble.withCapacity(steps));
+    }
+
+    /** The model with other trees, and with a manifest like {@code old} that declares their size. */
+    private static SavedModel holding(SavedModel model, ModelManifest old, TreeEnsemble resized) {
         var manifest = new ModelManifest(
                 NAME,
                 old.schema(),
@@ -258,7 +274,8 @@ public final class TreesFamily extends ReproducibleFamily implements BoostedFami
     protected KnownAnswer knownAnswer() {
         var schema = new ExampleSchema(new ExampleSchema.Features(4, List.of(3, 4)), new ExampleSchema.Classes(3));
         EncodedExamples examples = RandomExamples.of(schema, 60, 1);
-        Design design = design(RandomExamples.request(examples, 0), new TreeSettings(6, 2, 16, 500, 80, 60, 50, 3), 2);
+        Design design =
+                design(RandomExamples.request(examples, 0), new TreeSettings(6, 2, 16, 500, 80, 60, 50, 3, false), 2);
         return new KnownAnswer(design, examples, "078255c55f576cf784cb43570f989d583faa58f5b7d7f710c712171ac97b9749");
     }
 

@@ -97,8 +97,7 @@ final class TreesModel implements TrainableModel {
         TreeEnsemble base = read(from.parameters(), examples);
         float[][] scores = TableCache.copy(cache.scores(base, examples));
         var loss = new BoostingLoss(examples, weights);
-        var grower =
-                new TreeGrower(settings, privateRows, cache.columns(examples), examples.count(), this::shareOfThreads);
+        var grower = new TreeGrower(settings, privateRows, cache.table(examples), this::shareOfThreads);
         long seed = new SplittableRandom(plan.seed()).nextLong();
         List<Tree> grown = new ArrayList<>();
         float[] losses = new float[plan.nextPoint(from.step()) - from.step()];

@@ -29,8 +29,12 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** Turns options into a job: its schedule, optimiser and checks. The model's family supplies the defaults. */
-public record JobPlanner(TrainSettings settings, DefaultsSource source) {
+/**
+ * Turns options into a job: its schedule, optimiser and checks. The model's family supplies the defaults.
+ *
+ * @param adaptiveTrees whether the local defaults include {@link ReaderFeature#ADAPTIVE_TREES}
+ */
+public record JobPlanner(TrainSettings settings, DefaultsSource source, boolean adaptiveTrees) {
     /** Forward multiply-adds of a training that takes about a second. Sampling a shorter one saves nothing worth its risk. */
     private static final double MIN_SAMPLED_COST = 2e9;
 
@@ -57,6 +61,10 @@ public record JobPlanner(TrainSettings settings, DefaultsSource source) {
         LOCAL_SCHEDULE,
         /** The local defaults on the larger sets. */
         LOCAL
+    }
+
+    public JobPlanner(TrainSettings settings, DefaultsSource source) {
+        this(settings, source, true);
     }
 
     public JobPlanner(TrainSettings settings) {
@@ -90,7 +98,8 @@ public record JobPlanner(TrainSettings settings, DefaultsSource source) {
         }
         return new JobPlanner(
                 settings.with(TrainOption.SOLVERS, solvers.getAsInt()),
-                keepsSplit ? DefaultsSource.LOCAL_SCHEDULE : DefaultsSource.LOCAL);
+                keepsSplit ? DefaultsSource.LOCAL_SCHEDULE : DefaultsSource.LOCAL,
+                revision.has(ReaderFeature.ADAPTIVE_TREES));
     }
 
     public boolean hasLocalSplit() {
@@ -174,7 +183,7 @@ public record JobPlanner(TrainSettings settings, DefaultsSource source) {
     /** New trees get the settings that suit the schedule. */
     public SavedModel withTreeSettings(SavedModel trees, ImportedData data) {
         return hasLocalDefaults() && !settings.has(TrainOption.FROM)
-                ? TreesFamily.withLocalSettings(trees, data.trainingCount())
+                ? TreesFamily.withLocalSettings(trees, data.trainingCount(), adaptiveTrees)
                 : trees;
     }
 

@@ -7,6 +7,7 @@ import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.engine.work.training.replay.OpenedTrace;
 import computer.autonet.engine.work.training.timing.DutyTimes;
 import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.model.trees.TreesFamily;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingPlan;
@@ -44,6 +45,9 @@ public record TrainingJob(
 
     private static final int MIN_PATIENCE = 3;
 
+    /** Adaptive trees take such large steps that two rounds without a gain leave little to find. */
+    private static final int MIN_ADAPTIVE_PATIENCE = 2;
+
     boolean hasCheckers() {
         return mode == Mode.CHECKED;
     }
@@ -72,7 +76,8 @@ public record TrainingJob(
     /** A loss that stalls at a high rate often falls again as the rate decays, or when other shards have their turn. */
     private int patience() {
         int pass = data.shards().size() / solvers;
-        return Math.max(Math.max(MIN_PATIENCE, pass), decays() ? (rounds + 1) / 2 : 0);
+        int least = TreesFamily.isAdaptive(initial.manifest()) ? MIN_ADAPTIVE_PATIENCE : MIN_PATIENCE;
+        return Math.max(Math.max(least, pass), decays() ? (rounds + 1) / 2 : 0);
     }
 
     public TrainingJob with(SavedModel model, TrainingPlan other) {

@@ -15,8 +15,8 @@ import java.util.SplittableRandom;
 
 /** Tables with known structure, and trees with explicit settings, so that recorded hashes survive a change of the defaults. */
 public final class SampleTrees {
-    static final TreeSettings SAMPLED = new TreeSettings(12, 3, 256, 500, 80, 60, 50, 4);
-    static final TreeSettings STUMPS = new TreeSettings(2, 1, 256, 1, 100, 100, 0, 0);
+    static final TreeSettings SAMPLED = new TreeSettings(12, 3, 256, 500, 80, 60, 50, 4, false);
+    static final TreeSettings STUMPS = new TreeSettings(2, 1, 256, 1, 100, 100, 0, 0, false);
 
     private SampleTrees() {}
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.api.ParsedFlags;
 import computer.autonet.cli.train.TrainRuns;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.folder.ModelFolder;
 import computer.autonet.ml.folder.ModelStatement;
 import computer.autonet.ml.training.DispatchingTrainer;
@@ -17,6 +18,7 @@ import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -82,7 +84,27 @@ class LargeLocalTableTest {
         assertThat(local("--model=trees", "--search=4").jobs())
                 .extracting(job -> job.initial().manifest().settings().get("warm-up"))
                 .hasSize(4)
-                .containsOnly("25");
+                .containsOnly("0");
+    }
+
+    /** BEST-07 */
+    @ParameterizedTest
+    @CsvSource({"FIFTH, false, 24, 50, 150000, 3", "SIXTH, true, 40, 25, 240000, 2"})
+    void onlyANewRunGrowsAdaptiveTrees(
+            ReaderRevision revision, boolean adaptive, int rounds, int steps, int rateMicros, int patience) {
+        TrainWorkflow workflow =
+                orders.workflow(TrainingListener.NONE, DispatchingTrainer.withThreads(1), folder, Optional.empty());
+
+        TrainingJob job = workflow.silent(
+                        adaptive ? workflow.importer() : workflow.importer().earlier(revision))
+                .prepare(table, JobPlanner.local(ParsedFlags.of("--model=trees")), JobPlanner.Scaling.ON)
+                .order()
+                .first();
+
+        assertThat(job.initial().manifest().settings().containsKey("adaptive")).isEqualTo(adaptive);
+        assertThat(List.of(job.rounds(), job.plan().steps(), job.plan().learningRateMicros()))
+                .containsExactly(rounds, steps, rateMicros);
+        assertThat(job.bestRound().orElseThrow().patience()).isEqualTo(patience);
     }
 
     @ParameterizedTest
