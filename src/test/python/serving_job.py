@@ -17,7 +17,6 @@ import tempfile
 import time
 from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress
-from http import HTTPStatus
 from http.client import HTTPConnection
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -72,8 +71,6 @@ def request(server: Server, path: str, body: dict[str, Any] | None = None) -> An
     with closing(HTTPConnection("127.0.0.1", server.port, timeout=TIMEOUT_SECONDS)) as connection:
         connection.request("POST" if body else "GET", path, body and json.dumps(body), {"Content-Type": "application/json"})
         response = connection.getresponse()
-        if response.status == HTTPStatus.SERVICE_UNAVAILABLE:
-            raise ConnectionRefusedError("the server is still loading")
         if response.status != 200:
             sys.exit(f"{server.command[0]} refused {path}: {response.read()!r}")
         return json.load(response)

@@ -39,6 +39,11 @@ record QuantizedBenchmark(String name, String script, Quantization quantization,
         for (String model : models) {
             arguments.add(model + "=" + download(model));
         }
+        return besideLlamaCpp(script, arguments);
+    }
+
+    static SortedMap<String, Object> besideLlamaCpp(String script, List<String> arguments)
+            throws IOException, InterruptedException {
         return CheckoutScript.figures(interpreter(), script, arguments, "if llama.cpp is missing, run " + INSTALL);
     }
 

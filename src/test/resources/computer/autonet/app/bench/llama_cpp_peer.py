@@ -88,6 +88,24 @@ class Peer:
         """The best next token of each sequence."""
         return [[int(each.argmax())] for each in self.logits(inputs, every=False)]
 
+    def chat(self, messages: list[dict[str, str]]) -> float:
+        """Computes the first token of the reply. Returns the prompt's length."""
+        turns = (llama.llama_chat_message * len(messages))(
+            *((each["role"].encode(), each["content"].encode()) for each in messages)
+        )
+        template = llama.llama_model_chat_template(self.model, None)
+        text = ctypes.create_string_buffer(16 * CONTEXT)
+        size = llama.llama_chat_apply_template(
+            template, turns, len(turns), True, text, len(text)
+        )
+        tokens = (llama.llama_token * CONTEXT)()
+        vocabulary = llama.llama_model_get_vocab(self.model)
+        count: int = llama.llama_tokenize(
+            vocabulary, text, size, tokens, CONTEXT, False, True
+        )
+        self.decode([tokens[:count]])
+        return count
+
     def clear(self) -> None:
         llama.llama_memory_clear(llama.llama_get_memory(self.context), False)
         self.lengths = [0] * MAX_STREAMS
