@@ -119,7 +119,7 @@ public final class Benchmarks implements Callable<Integer> {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "For train: measure only these of language, grpo, onnx, vision, trees, encoder, network, small and large. For scale: of search, rounds, steps and curve. For federation: of local, deployed and many. For batch: a job and its workers, such as embed-8 or generate-16. For embeddings: of queries, passages, speeches and words. For gpu: of bert, bert-int8, minilm, decoder, lora and peers, and tiny for small models. For start: of small, medium and large. For interfaces: features, such as predict or embed.")
+                    "For train: measure only these of language, grpo, onnx, vision, trees, encoder, network, small and large, or one large table such as large-wide. For scale: of search, rounds, steps and curve. For federation: of local, deployed and many. For batch: a job and its workers, such as embed-8 or generate-16. For embeddings: of queries, passages, speeches and words. For gpu: of bert, bert-int8, minilm, decoder, lora and peers, and tiny for small models. For start: of small, medium and large. For interfaces: features, such as predict or embed.")
     private List<String> parts = new ArrayList<>();
 
     @Option(
