@@ -39,7 +39,7 @@ record TreeDefaults(ExampleSchema schema, long rows) {
     /** With more, each leaf takes longer to search and finds more splits by chance, so adaptive trees are half as large. */
     private static final int MANY_INPUTS = 50;
 
-    private static final int ADAPTIVE_ROUNDS = 40;
+    private static final int ADAPTIVE_STEPS = 1_000;
     private static final int ADAPTIVE_RATE_MICROS = 240_000;
 
     private static final int FULL_PENALTY_ROWS_PER_CLASS = 80;
@@ -109,9 +109,11 @@ record TreeDefaults(ExampleSchema schema, long rows) {
      */
     ModelFamily.Hyperparameters localSchedule(TreeEnsemble.Shape shape, boolean adaptive) {
         if (adaptive && rows >= ADAPTIVE_ROWS) {
-            // Each round copies and hashes the room for all trees, and several outputs multiply it.
-            ModelFamily.Hyperparameters lone = schedule(shape, 1, shape.outputs() == 1 ? ADAPTIVE_ROUNDS : MAX_ROUNDS);
-            return schedule(lone.rounds(), lone.steps(), ADAPTIVE_RATE_MICROS);
+            // Each round copies and hashes the room for all trees, so rounds are long, and several outputs get less
+            // room.
+            ModelFamily.Hyperparameters lone =
+                    schedule(shape, 1, shape.outputs() == 1 ? ADAPTIVE_STEPS / STEPS : MAX_ROUNDS);
+            return schedule(lone.rounds() / 2, 2 * lone.steps(), ADAPTIVE_RATE_MICROS);
         }
         ModelFamily.Hyperparameters usual = schedule(shape, USUAL_SOLVERS, MAX_ROUNDS);
         int steps = USUAL_SOLVERS * usual.steps();

@@ -45,8 +45,10 @@ public record TrainingJob(
 
     private static final int MIN_PATIENCE = 3;
 
-    /** Adaptive trees take such large steps that two rounds without a gain leave little to find. */
-    private static final int MIN_ADAPTIVE_PATIENCE = 2;
+    /** Adaptive trees take such large steps that a long round without a gain leaves little to find. */
+    private static final int MIN_ADAPTIVE_PATIENCE = 1;
+
+    private static final int LONG_ROUND_STEPS = 50;
 
     boolean hasCheckers() {
         return mode == Mode.CHECKED;
@@ -76,7 +78,9 @@ public record TrainingJob(
     /** A loss that stalls at a high rate often falls again as the rate decays, or when other shards have their turn. */
     private int patience() {
         int pass = data.shards().size() / solvers;
-        int least = TreesFamily.isAdaptive(initial.manifest()) ? MIN_ADAPTIVE_PATIENCE : MIN_PATIENCE;
+        int least = TreesFamily.isAdaptive(initial.manifest()) && plan.steps() >= LONG_ROUND_STEPS
+                ? MIN_ADAPTIVE_PATIENCE
+                : MIN_PATIENCE;
         return Math.max(Math.max(least, pass), decays() ? (rounds + 1) / 2 : 0);
     }
 

@@ -89,7 +89,7 @@ class LargeLocalTableTest {
 
     /** BEST-07 */
     @ParameterizedTest
-    @CsvSource({"FIFTH, false, 24, 50, 150000, 3", "SIXTH, true, 40, 25, 240000, 2"})
+    @CsvSource({"FIFTH, false, 24, 50, 150000, 3", "SIXTH, true, 20, 50, 240000, 1"})
     void onlyANewRunGrowsAdaptiveTrees(
             ReaderRevision revision, boolean adaptive, int rounds, int steps, int rateMicros, int patience) {
         TrainWorkflow workflow =
