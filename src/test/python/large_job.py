@@ -109,7 +109,7 @@ def main() -> None:
     if unknown := set(options.tables) - set(ROWS):
         parser.error(f"there is no table {', '.join(unknown)}; choose from {', '.join(ROWS)}")
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
-    os.environ.setdefault("PYTHONPYCACHEPREFIX", str(options.folder.resolve() / "bytecode"))
+    os.environ["PYTHONPYCACHEPREFIX"] = str(options.folder.resolve() / "bytecode")
     results = {}
     for name in options.tables or ROWS:
         rows = round(ROWS[name] * options.scale)
