@@ -83,6 +83,21 @@ def passages(book: str) -> list[str]:
     return [" ".join(words[i : i + 160]) for i in range(0, len(words), 160)]
 
 
+def log_lines(count: int, _tokenizer: Path) -> list[dict[str, str]]:
+    """One to four events of a server's log. Numbers and paths take many tokens."""
+    chance = random.Random(1)
+
+    def event() -> str:
+        verb = chance.choice(["read", "wrote", "could not open", "timed out on"])
+        path = f"/srv/orders/{chance.getrandbits(24):06x}.json"
+        return f"worker-{chance.randrange(64)} {verb} {path} after {chance.randrange(9000)} ms"
+
+    return [
+        {"text": "; ".join(event() for _ in range(chance.randint(1, 4)))}
+        for _ in range(count)
+    ]
+
+
 # The rows for each of SECONDS, and their source. HeadsBenchmark.java names the jobs.
 JOBS: dict[str, tuple[int, Source]] = {
     "rerank": (200, random_words(query=(4, 12), text=(40, 120))),
@@ -91,6 +106,7 @@ JOBS: dict[str, tuple[int, Source]] = {
     "passages": (20, real_text("shakespeare/input.txt", passages)),
     "speeches": (80, real_text("shakespeare/input.txt", lambda t: t.split("\n\n"))),
     "words": (150, random_words(text=(4, 20))),
+    "logs": (60, log_lines),
 }
 
 

@@ -20,7 +20,7 @@ HERE = Path(__file__).resolve().parent
 RSS_UNITS_PER_MEGABYTE = 2**20 if sys.platform == "darwin" else 2**10
 
 # The training rows of each function in large_job_tables.py.
-ROWS = {"mixed": 500_000, "products": 1_000_000, "categorical": 200_000, "wide": 100_000}
+ROWS = {"mixed": 500_000, "products": 1_000_000, "categorical": 200_000, "wide": 100_000, "rare": 300_000}
 TEST_ROWS = 50_000
 RATIOS = {"Ratio": "Seconds", "WallRatio": "WallSeconds", "MemoryRatio": "PeakMegabytes", "LossRatio": "Loss"}
 

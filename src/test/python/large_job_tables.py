@@ -84,6 +84,29 @@ def wide(random: Generator, rows: int) -> Columns:
     return columns | {"label": pa.array((50 + 10 * label).round(2))}
 
 
+def rare(random: Generator, rows: int) -> Columns:
+    """Payments, of which a few percent are disputed: skewed amounts, counts, thresholds, and gaps that carry information."""
+    shop_risk, country_risk = random.normal(scale=0.7, size=400), random.normal(scale=0.4, size=30)
+    shop, country, device = skewed(random, 400, rows), skewed(random, 30, rows), skewed(random, 5, rows)
+    usual = random.lognormal(3.5, 0.8, rows)
+    amount, days = usual * random.lognormal(0, 0.7, rows), np.floor(random.exponential(400, rows))
+    hour, tries = random.integers(24, size=rows), random.poisson(0.6, rows)
+    distance, unlocated = 20 * random.pareto(1.5, rows), random.random(rows) < 0.15
+    scores = random.standard_normal((8, rows))
+    odds = shop_risk[shop] + country_risk[country] + np.maximum(0, np.log(amount / usual)) + 0.35 * tries - 5
+    odds += 1.2 * (days < 30) + 0.9 * (hour < 5) * (device > 0) + np.where(unlocated, 0.7, 0.25 * np.log1p(distance) - 0.6)
+    odds += 0.5 * scores[0] + 0.3 * np.abs(scores[1]) + 0.2 * scores[2]
+    numbers = {"amount": amount.round(2), "usual": usual.round(2), "days": days, "hour": hour, "tries": tries}
+    numbers |= {f"score{i}": values.round(3) for i, values in enumerate(scores)}
+    return {name: pa.array(values) for name, values in numbers.items()} | {
+        "distance": pa.array(distance.round(1), mask=unlocated),
+        "shop": names("shop", shop),
+        "country": names("country", country),
+        "device": names("device", device),
+        "label": pa.array(np.where(odds > random.logistic(size=rows), "yes", "no")),
+    }
+
+
 def write(name: str, rows: int, test_rows: int) -> None:
     table = pa.table(globals()[name](np.random.default_rng(1), rows + test_rows))
     options = csv.WriteOptions(quoting_style="none")

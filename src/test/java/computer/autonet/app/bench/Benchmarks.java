@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
             "             the data, 12 GB of memory and 25 GB of disk",
             "heads        predict with a reranker and a classifier beside ONNX Runtime, 200 rows per",
             "             --seconds; downloads them",
-            "embeddings   the same with MiniLM, on four kinds of text; needs the data and 5 minutes",
+            "embeddings   the same with MiniLM, on five kinds of text; needs the data and 5 minutes",
             "gpu          predict, serve and a LoRA step with --engine gpu, beside the CPU's bytes and PyTorch's",
             "             speed; random weights, 30 GB of disk and a card with 40 GB",
             "federation   secure sums on Adult beside Flower's SecAgg+; needs the data",
@@ -119,7 +119,7 @@ public final class Benchmarks implements Callable<Integer> {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "For train: measure only these of language, grpo, onnx, vision, trees, encoder, network, small and large, or one large table such as large-wide. For scale: of search, rounds, steps and curve. For federation: of local, deployed and many. For batch: a job and its workers, such as embed-8 or generate-16. For embeddings: of queries, passages, speeches and words. For gpu: of bert, bert-int8, minilm, decoder, lora and peers, and tiny for small models. For start: of small, medium and large. For interfaces: features, such as predict or embed.")
+                    "For train: measure only these of language, grpo, onnx, vision, trees, encoder, network, small and large, or one large table such as large-wide. For scale: of search, rounds, steps and curve. For federation: of local, deployed and many. For batch: a job and its workers, such as embed-8 or generate-16. For embeddings: of queries, passages, speeches, words and logs. For gpu: of bert, bert-int8, minilm, decoder, lora and peers, and tiny for small models. For start: of small, medium, large and chat. For interfaces: features, such as predict or embed.")
     private List<String> parts = new ArrayList<>();
 
     @Option(

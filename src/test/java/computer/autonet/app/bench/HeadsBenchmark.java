@@ -26,7 +26,7 @@ record HeadsBenchmark(String name, List<Map.Entry<String, String>> jobs) impleme
 
     /** Embeds the named inputs, or all if none is named. */
     static HeadsBenchmark embeddings(List<String> parts) {
-        Set<String> inputs = new LinkedHashSet<>(List.of("queries", "passages", "speeches", "words"));
+        Set<String> inputs = new LinkedHashSet<>(List.of("queries", "passages", "speeches", "words", "logs"));
         Benchmark.retainParts("embeddings", inputs, parts);
         return new HeadsBenchmark(
                 "embeddings",
