@@ -53,7 +53,7 @@ public final class JsonBody {
             while (!parser.getParsingContext().inRoot()) {
                 JsonToken token = parser.nextToken();
                 if ((token == JsonToken.VALUE_STRING || token == JsonToken.FIELD_NAME)
-                        && parser.getText().codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+                        && hasUnpairedSurrogate(parser.getText())) {
                     throw malformed("has an unpaired surrogate" + place(parser));
                 }
             }
@@ -66,6 +66,17 @@ public final class JsonBody {
             boolean repeated = String.valueOf(e.getMessage()).startsWith("Duplicate");
             throw malformed((repeated ? "repeats a name" : "is not valid JSON") + place(parser));
         }
+    }
+
+    private static boolean hasUnpairedSurrogate(String text) {
+        for (int i = 0; i < text.length(); ) {
+            int point = text.codePointAt(i);
+            if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
+                return true;
+            }
+            i += Character.charCount(point);
+        }
+        return false;
     }
 
     private static String place(JsonParser parser) {

@@ -3,6 +3,7 @@ package computer.autonet.service.predict;
 import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.io.NumberOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.node.DoubleNode;
@@ -46,11 +47,29 @@ public final class MemoryFiles {
             out.setRootValueSeparator(null);
             for (Map<String, ?> row : rows) {
                 Cancellation.check();
-                object(row).put(ROW_COLUMN, 1).serialize(out, serializers);
+                out.writeStartObject();
+                for (Map.Entry<?, ?> field : row.entrySet()) {
+                    if (!ROW_COLUMN.equals(field.getKey())) {
+                        out.writeFieldName(String.valueOf(field.getKey()));
+                        write(field.getValue(), out, serializers);
+                    }
+                }
+                out.writeNumberField(ROW_COLUMN, 1);
+                out.writeEndObject();
                 out.writeRaw('\n');
             }
         }
         return file;
+    }
+
+    /** JDK 17 spells a double several times as slowly. */
+    private static void write(@Nullable Object value, JsonGenerator out, SerializerProvider serializers)
+            throws IOException {
+        if (value instanceof Double number && Double.isFinite(number)) {
+            out.writeNumber(NumberOutput.toString(number.doubleValue(), true));
+        } else {
+            cell(value).serialize(out, serializers);
+        }
     }
 
     private static ObjectNode object(Map<?, ?> cells) {

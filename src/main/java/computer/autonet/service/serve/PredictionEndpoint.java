@@ -1,6 +1,10 @@
 package computer.autonet.service.serve;
 
+import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.SequenceWriter;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,8 +16,10 @@ import computer.autonet.port.training.TrainableModel;
 import computer.autonet.service.output.ResultSchema;
 import computer.autonet.service.predict.MemoryFiles;
 import computer.autonet.service.predict.Predictor;
+import computer.autonet.support.JsonMappers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +33,11 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 /** Answers one request to {@code /v1/predict}. The data readers take files, so rows pass through one in memory, and other inputs through private temporary ones. */
 record PredictionEndpoint(String name, PredictionModel model, ApiResponder responder, List<String> warnings) {
     private static final String KEEP_GOING = "keep_going";
+    private static final ObjectWriter ROWS = JsonMappers.JSON
+            .writer()
+            .withRootValueSeparator("\n")
+            .with(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
+            .without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
 
     PredictionEndpoint(String name, PredictionModel model, ApiResponder responder) {
         this(name, model, responder, new ArrayList<>());
@@ -45,8 +56,7 @@ record PredictionEndpoint(String name, PredictionModel model, ApiResponder respo
                 ? read(target -> writeImages(inputs, target), Optional.empty(), keepGoing)
                 : read(
                         new MemoryFiles().path("input"),
-                        target -> Files.write(
-                                target, inputs.stream().map(this::row).toList()),
+                        target -> writeRows(inputs, target),
                         Optional.empty(),
                         keepGoing);
         // The readers skip blank rows, which would shift the indices of the answer.
@@ -64,17 +74,22 @@ record PredictionEndpoint(String name, PredictionModel model, ApiResponder respo
         send(read(target -> Files.write(target, content), charset, keepGoing), true);
     }
 
-    private String row(JsonNode input) {
+    private void writeRows(List<JsonNode> inputs, Path file) throws IOException {
+        List<JsonNode> rows = inputs.stream().map(this::row).toList();
+        try (Writer text = Files.newBufferedWriter(file);
+                SequenceWriter lines = ROWS.writeValues(text)) {
+            lines.writeAll(rows);
+        }
+    }
+
+    private JsonNode row(JsonNode input) {
         if (input.isTextual() && model.textColumn().isPresent()) {
-            return JsonNodeFactory.instance
-                    .objectNode()
-                    .put(model.textColumn().get(), input.asText())
-                    .toString();
+            return JsonNodeFactory.instance.objectNode().put(model.textColumn().get(), input.asText());
         }
         if (!input.isObject()) {
             throw ApiError.invalid("input", "a list of objects that map column names to values");
         }
-        return input.toString();
+        return input;
     }
 
     /** The reader orders images by name, and recognizes their format by content. */

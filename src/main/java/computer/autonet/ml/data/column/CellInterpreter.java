@@ -125,6 +125,10 @@ public final class CellInterpreter {
         if (plainColumn && row.isDecimal(index) && (format.mark() == DecimalMark.POINT || row.scale(index) == 0)) {
             return row.decimal(index);
         }
+        double typed = plainColumn ? row.typedNumber(index) : Double.NaN;
+        if (!Double.isNaN(typed)) {
+            return typed;
+        }
         String cell = row.cell(index);
         if (plainColumn && row.type(index) == CellType.UNTYPED && Quantity.isBare(cell)) {
             double value = format.mark().parseDouble(cell);

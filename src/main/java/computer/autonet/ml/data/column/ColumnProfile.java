@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Statistics of one column, gathered in bounded memory. Only the example cells depend on the order of the rows. */
 public final class ColumnProfile {
@@ -43,9 +44,10 @@ public final class ColumnProfile {
         }
     }
 
-    /** An untyped cell that has occurred before, and need not be parsed again. */
+    /** A cell that has occurred before with the same type, and need not be parsed again. */
     private static final class Repeated {
         final String category;
+        final CellType type;
 
         /** Whether it is no number, date, duration or missing word. */
         final boolean text;
@@ -55,7 +57,8 @@ public final class ColumnProfile {
         /** The occurrences that {@link #distinct} lacks so far. */
         long uncounted;
 
-        Repeated(String category, boolean text, boolean wording) {
+        Repeated(String category, CellType type, boolean text, boolean wording) {
+            this.type = type;
             this.category = category;
             this.text = text;
             this.wording = wording;
@@ -101,23 +104,35 @@ public final class ColumnProfile {
     }
 
     public void add(TableRow row, int column) {
-        double value = row.decimal(column);
+        CellType type = row.type(column);
+        boolean typed = type == CellType.NUMBER;
+        double value = typed ? row.typedNumber(column) : row.decimal(column);
         boolean mayBeCodeOrDate = fixedWidth || compactDates == numbers.plain();
-        if (Double.isNaN(value) || mayBeCodeOrDate || !numbers.addDecimal(value, row.scale(column))) {
-            add(row.line(), row.cell(column), row.type(column));
+        if (Double.isNaN(value) || mayBeCodeOrDate || (!typed && !numbers.addDecimal(value, row.scale(column)))) {
+            add(row.line(), row.cell(column), type);
             return;
         }
+        if (typed) {
+            numbers.addTyped(value);
+        }
         present++;
-        if (value == 0 && row.scale(column) == 0 && revision.has(ReaderFeature.DURATIONS)) {
+        if (value == 0
+                && (typed ? row.cell(column).equals("0") : row.scale(column) == 0)
+                && revision.has(ReaderFeature.DURATIONS)) {
             durations.addZero();
         }
         if (!overflowed) {
-            count(row.line(), row.cell(column), CellType.UNTYPED, true, false);
+            count(row.line(), row.cell(column), type, true, false);
         }
     }
 
+    private @Nullable Repeated known(String cell, CellType type) {
+        Repeated known = repeated.get(cell);
+        return known != null && known.type == type ? known : null;
+    }
+
     void add(long line, String cell, CellType type) {
-        Repeated known = type == CellType.UNTYPED ? repeated.get(cell) : null;
+        Repeated known = known(cell, type);
         if (known != null && known.text) {
             present++;
             known.uncounted++;
@@ -204,7 +219,7 @@ public final class ColumnProfile {
     }
 
     private void count(long line, String cell, CellType type, boolean number, boolean text) {
-        Repeated known = type == CellType.UNTYPED ? repeated.get(cell) : null;
+        Repeated known = known(cell, type);
         if (known != null) {
             known.uncounted++;
             return;
@@ -213,9 +228,10 @@ public final class ColumnProfile {
         Occurrence all = distinct.merge(category, new Occurrence(category, type, line, 1), Occurrence::plus);
         if (all.count() == 1) {
             addDistinct(category, number);
-        } else if (type == CellType.UNTYPED) {
+        } else {
             // The key is usually the string that is already counted, so the map holds no text of its own.
-            repeated.put(cell.equals(category) ? all.value() : cell, new Repeated(all.value(), text, isWording(cell)));
+            repeated.putIfAbsent(
+                    cell.equals(category) ? all.value() : cell, new Repeated(all.value(), type, text, isWording(cell)));
         }
     }
 
@@ -264,9 +280,7 @@ public final class ColumnProfile {
     Collection<Occurrence> spellings() {
         for (Repeated each : repeated.values()) {
             distinct.merge(
-                    each.category,
-                    new Occurrence(each.category, CellType.UNTYPED, 0, each.uncounted),
-                    Occurrence::plus);
+                    each.category, new Occurrence(each.category, each.type, 0, each.uncounted), Occurrence::plus);
             each.uncounted = 0;
         }
         return distinct.values();

@@ -105,6 +105,16 @@ public final class NumberProfile {
         return true;
     }
 
+    /** The same for a {@link TableRow#typedNumber typed number}, which is no evidence for a mark. */
+    void addTyped(double value) {
+        add(value, pointMoments, pointExtremes);
+        add(value, commaMoments, commaExtremes);
+        count++;
+        plain++;
+        typed += value == 0 ? 0 : 1;
+        zeros += value == 0 ? 1 : 0;
+    }
+
     private void addInteger(double value) {
         if (value >= 0 && value < smallIntegers.length) {
             smallIntegers[(int) value]++;

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cells of one record of delimited text. Most cells of a large table are {@link TableRow#decimal plain decimals} whose text nobody
+ * The cells of one record of delimited text, or of {@link HeldRows}. Most cells of a large table are {@link TableRow#decimal plain decimals} whose text nobody
  * asks for, so these are kept as numbers, and spelled only on request.
  */
 final class CsvCells extends AbstractList<String> implements RandomAccess {
@@ -50,6 +50,14 @@ final class CsvCells extends AbstractList<String> implements RandomAccess {
         texts[size] = text;
         values[size] = value;
         scales[size++] = (byte) scale;
+    }
+
+    CsvCells copy(int from, int to) {
+        return new CsvCells(
+                Arrays.copyOfRange(texts, from, to),
+                Arrays.copyOfRange(values, from, to),
+                Arrays.copyOfRange(scales, from, to),
+                to - from);
     }
 
     double decimal(int index) {

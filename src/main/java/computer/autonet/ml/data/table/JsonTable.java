@@ -11,12 +11,10 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.NoteTally;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +32,8 @@ final class JsonTable extends TableFile {
     /** JSON has no durations, so <code>{"$seconds": 90}</code> stands for one. */
     private static final String SECONDS = "$seconds";
 
-    private static final int MAX_HELD_BYTES = 8 << 20;
-    private static final int BYTES_PER_CELL = 64;
+    private static final long MAX_HELD_BYTES =
+            Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 32);
 
     private final FieldColumns columns;
     private final Optional<String> rowsKey;
@@ -45,8 +43,8 @@ final class JsonTable extends TableFile {
 
     private boolean discovered;
 
-    /** The rows of a small table, such as a request's, which later passes then need not parse again. */
-    private @Nullable List<TableRow> held;
+    /** Null if the table is too large. */
+    private @Nullable HeldRows held;
 
     /** Reads the whole file, because any row can add a column. */
     JsonTable(DataFile file, Set<String> expected) throws IOException {
@@ -121,17 +119,12 @@ final class JsonTable extends TableFile {
     }
 
     private void hold(Consumer<TableRow> rows) throws IOException {
-        List<TableRow> all = new ArrayList<>();
-        var bytes = new AtomicLong();
+        var all = new HeldRows(MAX_HELD_BYTES);
         readDocument(row -> {
-            if (bytes.get() <= MAX_HELD_BYTES) {
-                bytes.addAndGet(BYTES_PER_CELL);
-                row.originals().forEach(cell -> bytes.addAndGet(BYTES_PER_CELL + 2L * cell.length()));
-                all.add(row);
-            }
+            all.add(row);
             rows.accept(row);
         });
-        held = bytes.get() <= MAX_HELD_BYTES ? all : null;
+        held = all.isComplete() ? all : null;
     }
 
     private void readLines(Consumer<TableRow> rows) {

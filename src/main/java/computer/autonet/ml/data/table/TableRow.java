@@ -31,11 +31,20 @@ public record TableRow(long line, List<String> cells, List<CellType> types, List
     }
 
     /**
-     * The value of an untyped cell such as {@code -12.50} or {@code 7}, read with a decimal point: digits without padding or groups, and
+     * The value of an untyped cell or a typed number such as {@code -12.50} or {@code 7}, read with a decimal point: digits without padding or groups, and
      * no negative zero. It saves spelling and parsing the cell. NaN says nothing about the cell, which may be such a number too.
      */
     public double decimal(int column) {
         return cells instanceof CsvCells lexed ? lexed.decimal(column) : Double.NaN;
+    }
+
+    /** The value of a cell whose type is {@link CellType#NUMBER}; NaN for any other cell, or if it overflows a float. */
+    public double typedNumber(int column) {
+        if (type(column) != CellType.NUMBER) {
+            return Double.NaN;
+        }
+        double value = isDecimal(column) ? decimal(column) : DecimalMark.POINT.parseDouble(cell(column));
+        return Float.isFinite((float) value) ? value : Double.NaN;
     }
 
     /** Whether {@link #decimal} knows the cell. */

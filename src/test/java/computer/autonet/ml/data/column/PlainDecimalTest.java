@@ -15,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -88,6 +90,35 @@ class PlainDecimalTest {
                         .isEqualTo(cells.stream()
                                 .filter(cell -> !Cells.isMissing(cell))
                                 .collect(Collectors.groupingBy(Cells::category, Collectors.counting())));
+            }
+        }
+    }
+
+    @Test
+    void aProfileOfTypedCellsIsThatOfTheirTexts() {
+        for (int seed = 0; seed < 60; seed++) {
+            var random = new SplittableRandom(seed);
+            int whole = random.nextInt(seed % 10 == 0 ? 45 : 4);
+            int scale = random.nextInt(4);
+            var quick = new ColumnProfile(seed % 2 == 0, ReaderRevision.SIXTH, bytes -> {});
+            var plain = new ColumnProfile(seed % 2 == 0, ReaderRevision.SIXTH, bytes -> {});
+            Map<String, Occurrence> spellings = new HashMap<>();
+            for (int line = 1; line <= 300; line++) {
+                String cell = cell(random, whole, scale);
+                boolean number = cell.matches("-?(0|[1-9]\\d*)(\\.\\d+)?(e3)?") && random.nextInt(4) > 0;
+                CellType type = number ? CellType.NUMBER : CellType.STRING;
+                quick.add(new TableRow(line, List.of(cell), List.of(type), List.of(cell)), 0);
+                plain.add(line, cell, type);
+                String category = Cells.category(cell);
+                spellings.merge(category, new Occurrence(category, type, line, 1), Occurrence::plus);
+            }
+            spellings.remove("");
+
+            assertThat(findings(quick)).as("seed %d", seed).isEqualTo(findings(plain));
+            if (!quick.overflowed()) {
+                assertThat(quick.spellings())
+                        .as("seed %d", seed)
+                        .containsExactlyInAnyOrderElementsOf(spellings.values());
             }
         }
     }
