@@ -246,9 +246,9 @@ public final class ModelHub {
         return found;
     }
 
-    /** Spares each start a pass over megabytes of JSON. A download was checked in full, and the tokenizer's reader finds other damage. */
+    /** Spares each start a pass over a whole vocabulary. A download was checked in full, and the tokenizer's reader finds other damage. */
     private static boolean isLargeClosedTokenizer(Path path, String file) throws IOException {
-        if (!file.equals(TOKENIZER) || Files.size(path) < 1 << 20) {
+        if (!file.equals(TOKENIZER) || Files.size(path) < 256 << 10) {
             return false;
         }
         try (var in = Files.newInputStream(path)) {

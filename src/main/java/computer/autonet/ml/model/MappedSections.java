@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** Holds derived weights outside the heap: mapped from the cache, or else in direct buffers (LLAMA-11). */
 public final class MappedSections {
@@ -36,10 +35,7 @@ public final class MappedSections {
 
     /** Empty unless all sections are sound. */
     private static Optional<List<ByteBuffer>> map(DerivedFile file, int count, ParallelLoop loop) {
-        return file.read(count, sections -> {
-            ParallelPhase.run(LOADING, count, "tensors", loop, sections::verify);
-            return IntStream.range(0, count).mapToObj(sections::map).toList();
-        });
+        return file.map(count, sections -> ParallelPhase.run(LOADING, count, "tensors", loop, sections::verify));
     }
 
     private static List<ByteBuffer> inMemory(List<DerivedFile.Content> sections) {

@@ -1,6 +1,7 @@
 package computer.autonet.port.file;
 
 import computer.autonet.base.Hash;
+import computer.autonet.base.LruMap;
 import computer.autonet.support.ProgressMeter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,15 +12,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file in the {@link ModelCache} that can be computed again (LLAMA-11). It has a table of lengths and CRC-32C checksums, and then
@@ -36,6 +45,25 @@ public record DerivedFile(ModelCache cache, Hash key) {
 
     /** Small enough to stay in the processor's cache between a copy and its checksum. */
     private static final int PIECE_BYTES = 256 << 10;
+
+    private static final int MAX_VERIFIED = 64;
+
+    /** The mapped files that this process has verified, as it left them. */
+    private static final Map<Path, Version> VERIFIED = Collections.synchronizedMap(new LruMap<>(MAX_VERIFIED));
+
+    /** A write, a replacement and another process's use each give a new one. */
+    private record Version(@Nullable Object inode, long size, FileTime modified) {
+        /** Empty for an absent file, and for times in whole seconds, which a write may leave as they are. */
+        static Optional<Version> of(Path file) {
+            try {
+                var found = Files.readAttributes(file, BasicFileAttributes.class);
+                return Optional.of(new Version(found.fileKey(), found.size(), found.lastModifiedTime()))
+                        .filter(version -> version.modified.to(TimeUnit.MICROSECONDS) % 1_000_000 != 0);
+            } catch (IOException absentOrUnreadable) {
+                return Optional.empty();
+            }
+        }
+    }
 
     /** A section to write. Each piece is consumed before the next is asked for. */
     public record Content(long length, int pieces, IntFunction<ByteBuffer> piece) {
@@ -64,6 +92,24 @@ public record DerivedFile(ModelCache cache, Hash key) {
         } catch (IOException | UncheckedIOException absentOrUnreadable) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Maps all sections, or is empty like {@link #read}. The buffers outlive the file.
+     *
+     * @param verifier verifies every section; it is skipped if this process has verified the file, and nothing has touched it since
+     */
+    public Optional<List<ByteBuffer>> map(int count, Consumer<Sections> verifier) {
+        Version verified = VERIFIED.remove(path());
+        Optional<List<ByteBuffer>> mapped = read(count, sections -> {
+            // Windows cannot replace a damaged file that is mapped, so this comes first.
+            if (verified == null || !Version.of(path()).equals(Optional.of(verified))) {
+                verifier.accept(sections);
+            }
+            return IntStream.range(0, count).mapToObj(sections::map).toList();
+        });
+        mapped.flatMap(sound -> Version.of(path())).ifPresent(version -> VERIFIED.put(path(), version));
+        return mapped;
     }
 
     /** Does nothing if the cache has no room or cannot be written. */
@@ -99,7 +145,7 @@ public record DerivedFile(ModelCache cache, Hash key) {
     }
 
     /**
-     * Writes and syncs a file that will be {@linkplain Sections#map mapped}. Otherwise a disk that reports an error
+     * Writes and syncs a file that will be {@linkplain #map mapped}. Otherwise a disk that reports an error
      * late could lose pages that were verified in memory, and the mapping would later read other bytes.
      */
     public void writeForMapping(String activity, List<Content> sections) {
@@ -219,8 +265,7 @@ public record DerivedFile(ModelCache cache, Hash key) {
             new Cursor(entries.get(section)).finish();
         }
 
-        /** The buffer outlives the open file. Verify all sections first: Windows cannot replace a damaged file that is mapped. */
-        public ByteBuffer map(int section) {
+        private ByteBuffer map(int section) {
             Entry entry = entries.get(section);
             try {
                 return channel.map(FileChannel.MapMode.READ_ONLY, entry.start, entry.length);

@@ -204,8 +204,7 @@ public record JobMarkets(Session session, BatchOrder order, SoldWork work, long 
     }
 
     /** A job that names its providers may have a {@link #shortfall}, because they may ask less. */
-    private void requireStartable() {
-        Optional<MarketClient> market = existing();
+    private void requireStartable(Optional<MarketClient> market) {
         if (market.isEmpty()) {
             session.await(session.client().requireCurrentRules());
         }
@@ -223,10 +222,32 @@ public record JobMarkets(Session session, BatchOrder order, SoldWork work, long 
     /**
      * BATCH-17: uploads those of the function's files that the network lacks. The others are not even read. It first refuses
      * a job that cannot start.
+     *
+     * @return the {@link #existing} market
      */
-    public void publish() {
-        requireStartable();
-        LocalFunction local = work.function().orElseThrow();
+    public Optional<MarketClient> publish() {
+        Optional<MarketClient> market = existing();
+        requireStartable(market);
+        NetworkInfo network = session.await(session.client().network());
+        var claims = new RecentClaims.Key(
+                network.id(),
+                order.payer().key().identity().address(),
+                work.sold().orElseThrow().description().hash());
+        // A missing or damaged file may be the reason why nobody offers the function.
+        if (market.isPresent()
+                && RecentClaims.has(claims, network.nowMillis())
+                && !providers(market.get()).isEmpty()) {
+            return market;
+        }
+        claimOrUpload(work.function().orElseThrow());
+        if (!work.published()) {
+            RecentClaims.add(claims, network.nowMillis());
+        }
+        // An upload may take long enough for markets to open or close.
+        return existing();
+    }
+
+    private void claimOrUpload(LocalFunction local) {
         List<BlobRef> files = work.published() ? List.of() : local.function().blobs();
         List<BlobRef> missing = new ArrayList<>();
         for (int from = 0; from < files.size(); from += PARALLEL_CLAIMS) {

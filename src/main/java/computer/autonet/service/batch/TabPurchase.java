@@ -153,9 +153,12 @@ final class TabPurchase {
     private MarketClient findOrCreateMarket() {
         if (order.market().isEmpty() && !journal.hasPurchases()) {
             BuyerTabs.budget(order);
-            markets.publish();
+            Optional<MarketClient> existing = markets.publish();
+            market = market.or(() -> existing);
+        } else {
+            market = market();
         }
-        market = Optional.of(market().orElseGet(this::createMarket));
+        market = Optional.of(market.orElseGet(this::createMarket));
         return market.get();
     }
 

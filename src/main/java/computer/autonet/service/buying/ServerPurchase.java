@@ -125,10 +125,8 @@ public final class ServerPurchase implements AutoCloseable {
     private MarketClient market(JobModel model, BatchOrder.Consent consent) {
         JobMarkets markets =
                 markets(model, purchase.order().withBudget(budget.free()).withConsent(consent));
-        if (purchase.order().market().isEmpty()) {
-            markets.publish();
-        }
-        return markets.existing().orElseGet(() -> markets.create(budget::take, purchase.progress()));
+        Optional<MarketClient> existing = purchase.order().market().isEmpty() ? markets.publish() : markets.existing();
+        return existing.orElseGet(() -> markets.create(budget::take, purchase.progress()));
     }
 
     private ServedModel serve(Prepared each, ServedTexts texts) {

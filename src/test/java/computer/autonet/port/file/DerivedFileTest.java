@@ -14,6 +14,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,6 +59,27 @@ class DerivedFileTest {
                                         .decode(next.apply(TEXTS.get(i).length()))
                                         .toString()))
                         .toList());
+    }
+
+    @Test
+    void aMappedFileIsVerifiedAgainOnlyAfterAChange() throws IOException {
+        var passes = new AtomicInteger();
+        Consumer<DerivedFile.Sections> verifier = sections -> {
+            passes.incrementAndGet();
+            IntStream.range(0, TEXTS.size()).forEach(sections::verify);
+        };
+        write(file("a"));
+        for (int i = 0; i < 3; i++) {
+            assertThat(file("a").map(TEXTS.size(), verifier))
+                    .contains(TEXTS.stream().map(StandardCharsets.UTF_8::encode).toList());
+        }
+        assertThat(passes).hasValue(1);
+
+        byte[] damaged = Files.readAllBytes(path("a"));
+        damaged[64] ^= 1;
+        Files.write(path("a"), damaged);
+        assertThat(file("a").map(TEXTS.size(), verifier)).isEmpty();
+        assertThat(path("a")).doesNotExist();
     }
 
     @Test
@@ -122,7 +145,8 @@ class DerivedFileTest {
         assertThat(folder).isEmptyDirectory();
 
         file("a").writeForMapping("packing", sections);
-        assertThat(file("a").read(1, found -> found.map(0))).contains(StandardCharsets.UTF_8.encode("first"));
+        assertThat(file("a").map(1, found -> found.verify(0)))
+                .contains(List.of(StandardCharsets.UTF_8.encode("first")));
     }
 
     @Test

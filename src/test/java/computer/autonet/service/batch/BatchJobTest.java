@@ -12,6 +12,7 @@ import computer.autonet.base.HostPort;
 import computer.autonet.base.Tables;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.codec.KnownVersions;
@@ -28,6 +29,9 @@ import computer.autonet.port.training.BlobSource;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketOffer;
+import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.VirtualNetwork;
 import java.io.IOException;
@@ -42,6 +46,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -95,13 +100,19 @@ class BatchJobTest {
 
     /** The virtual network has no call that claims a stored blob, so every file counts as missing. */
     private static GatewayApi withoutClaims(GatewayApi gateway) {
+        return withoutClaims(gateway, new AtomicInteger());
+    }
+
+    private static GatewayApi withoutClaims(GatewayApi gateway, AtomicInteger claims) {
         return (GatewayApi) Proxy.newProxyInstance(
-                GatewayApi.class.getClassLoader(),
-                new Class<?>[] {GatewayApi.class},
-                (proxy, method, arguments) -> method.getName().equals("prolongBlob")
-                        ? CompletableFuture.failedFuture(
-                                new RefusedException("NO_SUCH_BLOB", "no node has it", "put it"))
-                        : method.invoke(gateway, arguments));
+                GatewayApi.class.getClassLoader(), new Class<?>[] {GatewayApi.class}, (proxy, method, arguments) -> {
+                    if (!method.getName().equals("prolongBlob")) {
+                        return method.invoke(gateway, arguments);
+                    }
+                    claims.incrementAndGet();
+                    return CompletableFuture.failedFuture(
+                            new RefusedException("NO_SUCH_BLOB", "no node has it", "put it"));
+                });
     }
 
     private static Session connect(Law law, UnaryOperator<GatewayApi> wrap) {
@@ -230,6 +241,46 @@ class BatchJobTest {
             assertThat(session.await(session.client().getBlob(weights, 1 << 20)))
                     .isNotEmpty();
         }
+    }
+
+    @Test
+    void batch17FilesAreNotClaimedAgainForAWhileIfTheFunctionIsOffered() throws IOException {
+        SoldWork work = encoder(2);
+        var claims = new AtomicInteger();
+        try (Session session = connect(KnownVersions.latest(), gateway -> withoutClaims(gateway, claims))) {
+            var markets = new JobMarkets(session, order(Optional.empty()), work);
+            int files = work.function().orElseThrow().function().blobs().size();
+            assertThat(markets.publish()).isEmpty();
+            MarketClient market = markets.create();
+
+            claims.set(0);
+            assertThat(markets.publish().map(MarketClient::id)).contains(market.id());
+            assertThat(claims.getAndSet(0)).as("without a provider").isGreaterThanOrEqualTo(files);
+
+            var offer = new MarketOffer(
+                    Amount.parseTokens("0.00001"),
+                    1,
+                    SoldFunction.ROUND,
+                    LoggedRequest.providerKey(BUYER, market.id()).publicKey());
+            market.lock(
+                    BUYER,
+                    BUYER.identity().address(),
+                    MarketCommand.Join.lock(market.id(), Amount.ofTokens(900), offer));
+            assertThat(markets.publish().map(MarketClient::id)).contains(market.id());
+            assertThat(claims).as("with a provider").hasValue(0);
+
+            new JobMarkets(session, order(Optional.empty()), encoder(3)).publish();
+            assertThat(claims.getAndSet(0)).as("for other weights").isGreaterThanOrEqualTo(files);
+
+            session.pause(RecentClaims.LIFETIME.toMillis());
+            markets.publish();
+            assertThat(claims.get()).as("later").isGreaterThanOrEqualTo(files);
+        }
+    }
+
+    private SoldWork encoder(int seed) throws IOException {
+        Path model = ByteLevelBert.write(folder.resolve("bert" + seed), seed);
+        return SoldWork.function(BaseFunctions.of(model.toString(), line -> {}), WORK.format(), WORK.local());
     }
 
     @Test
