@@ -252,6 +252,7 @@ class BatchJobTest {
             int files = work.function().orElseThrow().function().blobs().size();
             assertThat(markets.publish()).isEmpty();
             MarketClient market = markets.create();
+            MarketBuyer.open(market, BUYER, Amount.ofTokens(1)).detach();
 
             claims.set(0);
             assertThat(markets.publish().map(MarketClient::id)).contains(market.id());
