@@ -28,7 +28,7 @@ final class ConnectionRules {
             "it follows Egress",
             Set.of("EgressHttp", "JdkDownload", "ChainConnection", "GrpcConnector", "RemoteGateway", "Redialling"),
             "it stays on this machine",
-            Set.of("CassandraServer", "JsonRpc", "Listeners", "LocalCloud", "RemoteOperator"),
+            Set.of("CassandraServer", "JsonRpc", "Listeners", "LocalCloud", "RemoteOperator", "WarmupServer"),
             "it stays in the cluster, which has its own routes and CAs",
             Set.of("ClusterKeeper", "KubernetesApi"),
             "strangers choose the address, and must not get the reach of the user's proxy",

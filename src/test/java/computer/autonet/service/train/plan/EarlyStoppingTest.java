@@ -90,7 +90,7 @@ class EarlyStoppingTest {
             TrainWorkflow workflow = orders.workflow(listener, trainer, folder, Optional.empty());
             var prepared = workflow.prepare(
                     drifting(),
-                    PenguinOrders.flags("--solvers=1", "--steps=2", "--learning-rate=0.00002"),
+                    PenguinOrders.flags("--split-time=day", "--solvers=1", "--steps=2", "--learning-rate=0.00002"),
                     JobPlanner.Scaling.ON);
             try (var network =
                     new EmbeddedNetwork(folder.resolve("run"), prepared.order(), role -> trainer, WorkListener.NONE)) {
