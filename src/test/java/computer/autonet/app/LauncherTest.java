@@ -436,8 +436,9 @@ class LauncherTest {
     }
 
     @Test
-    void aLocalPredictionHasTheJvmOptionsOfAPurchase() throws Exception {
-        assertThat(Subprocess.output(List.of("./autonet", "--jvm-options", "predict", "model", "rows.csv")))
+    void aLocalPredictionHasTheJvmOptionsOfAPurchaseExceptItsInitialHeap() throws Exception {
+        assertThat(Subprocess.output(List.of("./autonet", "--jvm-options", "predict", "model", "rows.csv"))
+                        .replaceAll("-(Xms|XX:NewSize=).*\\R", ""))
                 .contains("-XX:Tier4InvocationThreshold")
                 .isEqualTo(Subprocess.output(List.of("./autonet", "--jvm-options", "infer", "--input", "rows.csv")));
     }
