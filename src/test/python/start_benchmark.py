@@ -16,11 +16,13 @@ from statistics import median
 from typing import NamedTuple
 
 from gguf_writer import write_gguf
-from quantized_benchmark import MAPPED, Options, Peer
+from quantized_benchmark import Options, Peer
 from serving_job import LAUNCHER, THREADS, autonet, request, running
 
 TUNING_RUNS = 2
 PEER_FORMATS = {"none": ["F16", "BF16"], "int8": ["Q8_0"], "int4": ["Q4_0"]}
+# llama.cpp's load mode that maps the file.
+MAPPED = 1
 PEER_OPTIONS = {"load_mode": MAPPED, "n_ctx": 512, "n_seq_max": 1}
 SENTENCE = "The ferry leaves the harbour at noon and reaches the island before dark. "
 

@@ -47,7 +47,7 @@ public final class DeviceCommand implements Runnable {
             name = "check",
             mixinStandardHelpOptions = true,
             description =
-                    "Compare every operator of each device with the Java kernels, and measure its speed and its pay per hour. Exits with 1 if no device is exact.",
+                    "Compare every operator of each GPU with the Java kernels, and measure its speed and its pay per hour. Exits with 1 if no device is exact.",
             footer = "Example: autonet device check --json")
     int check(
             @Mixin OutputOptions output,
@@ -55,7 +55,7 @@ public final class DeviceCommand implements Runnable {
                     @Nullable
                     Integer number) {
         List<Checked> results = new ArrayList<>();
-        for (DeviceInfo info : DeviceAdmission.devices(Optional.ofNullable(number))) {
+        for (DeviceInfo info : DeviceAdmission.gpusOrAll(DeviceAdmission.devices(Optional.ofNullable(number)))) {
             output.progress("checking device " + info.index());
             results.add(examine(info, output.json()));
         }

@@ -90,12 +90,16 @@ public final class DeviceAdmission {
         return selected;
     }
 
+    /** The GPUs, or all devices if none is one. A driver for CPUs can abort the process, and so hide the GPUs' results. */
+    public static List<DeviceInfo> gpusOrAll(List<DeviceInfo> devices) {
+        List<DeviceInfo> gpus =
+                devices.stream().filter(device -> device.type().equals("GPU")).toList();
+        return gpus.isEmpty() ? devices : gpus;
+    }
+
     /** The first GPU, or else the first device. */
     public static DeviceInfo preferred(List<DeviceInfo> devices) {
-        return devices.stream()
-                .filter(device -> device.type().equals("GPU"))
-                .findFirst()
-                .orElse(devices.get(0));
+        return gpusOrAll(devices).get(0);
     }
 
     /**

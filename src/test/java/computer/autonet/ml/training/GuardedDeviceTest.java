@@ -220,6 +220,8 @@ class GuardedDeviceTest {
                 new DeviceInfo(0, "", "host", "", "", "CPU", 1, 1), new DeviceInfo(1, "", "card", "", "", "GPU", 1, 1));
 
         assertThat(DeviceAdmission.preferred(all).name()).isEqualTo("card");
+        assertThat(DeviceAdmission.gpusOrAll(all)).containsExactly(all.get(1));
+        assertThat(DeviceAdmission.gpusOrAll(all.subList(0, 1))).containsExactly(all.get(0));
         assertThat(DeviceAdmission.select(all, Optional.of(0))).containsExactly(all.get(0));
         assertThatThrownBy(() -> DeviceAdmission.select(all, Optional.of(2)))
                 .hasMessageEndingWith("give --device 0 for host, or 1 for card");
