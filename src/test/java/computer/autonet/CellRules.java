@@ -19,7 +19,7 @@ final class CellRules {
     private static final Set<Class<?>> NUMBERS =
             Set.of(Double.class, Float.class, Long.class, Integer.class, BigDecimal.class, BigInteger.class);
 
-    /** The xlsx package decodes stored numbers into cells. */
+    /** The xlsx package decodes stored numbers into cells, and HeldRows packs JSON's numbers, which have one syntax. */
     static final ArchRule ONE_INTERPRETER = noClasses()
             .that()
             .resideOutsideOfPackage(CellInterpreter.class.getPackageName())
@@ -27,6 +27,8 @@ final class CellRules {
             .resideOutsideOfPackage(Workbook.class.getPackageName())
             .and()
             .doNotBelongToAnyOf(DecimalMark.class)
+            .and()
+            .doNotHaveSimpleName("HeldRows")
             .should()
             .accessTargetWhere(DescribedPredicate.describe("it parses a cell", CellRules::parsesCell))
             .because("a value must mean the same in training, prediction and rewards: ask CellInterpreter");

@@ -5,6 +5,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkInfo;
+import computer.autonet.client.internal.RecentClaims;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.MarketDirectory;
 import computer.autonet.codec.Ids;

@@ -12,6 +12,7 @@ import computer.autonet.base.HostPort;
 import computer.autonet.base.Tables;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.internal.RecentClaims;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;

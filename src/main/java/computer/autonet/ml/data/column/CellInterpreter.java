@@ -125,7 +125,7 @@ public final class CellInterpreter {
         if (plainColumn && row.isDecimal(index) && (format.mark() == DecimalMark.POINT || row.scale(index) == 0)) {
             return row.decimal(index);
         }
-        double typed = plainColumn ? row.typedNumber(index) : Double.NaN;
+        double typed = plainColumn ? typedNumber(row, index) : Double.NaN;
         if (!Double.isNaN(typed)) {
             return typed;
         }
@@ -350,5 +350,14 @@ public final class CellInterpreter {
                         + (usualSize.isPresent()
                                 ? ""
                                 : "; if the column holds something else, name it in --categorical or --ignore"));
+    }
+
+    /** The value of a cell whose type is {@link CellType#NUMBER}; NaN for any other cell, or if it overflows a float. */
+    public static double typedNumber(TableRow row, int column) {
+        if (row.type(column) != CellType.NUMBER) {
+            return Double.NaN;
+        }
+        double value = row.isDecimal(column) ? row.decimal(column) : DecimalMark.POINT.parseDouble(row.cell(column));
+        return Float.isFinite((float) value) ? value : Double.NaN;
     }
 }

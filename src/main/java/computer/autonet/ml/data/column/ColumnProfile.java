@@ -106,7 +106,7 @@ public final class ColumnProfile {
     public void add(TableRow row, int column) {
         CellType type = row.type(column);
         boolean typed = type == CellType.NUMBER;
-        double value = typed ? row.typedNumber(column) : row.decimal(column);
+        double value = typed ? CellInterpreter.typedNumber(row, column) : row.decimal(column);
         boolean mayBeCodeOrDate = fixedWidth || compactDates == numbers.plain();
         if (Double.isNaN(value) || mayBeCodeOrDate || (!typed && !numbers.addDecimal(value, row.scale(column)))) {
             add(row.line(), row.cell(column), type);

@@ -105,7 +105,7 @@ public final class NumberProfile {
         return true;
     }
 
-    /** The same for a {@link TableRow#typedNumber typed number}, which is no evidence for a mark. */
+    /** The same for a {@link CellInterpreter#typedNumber typed number}, which is no evidence for a mark. */
     void addTyped(double value) {
         add(value, pointMoments, pointExtremes);
         add(value, commaMoments, commaExtremes);

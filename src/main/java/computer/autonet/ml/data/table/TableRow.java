@@ -38,15 +38,6 @@ public record TableRow(long line, List<String> cells, List<CellType> types, List
         return cells instanceof CsvCells lexed ? lexed.decimal(column) : Double.NaN;
     }
 
-    /** The value of a cell whose type is {@link CellType#NUMBER}; NaN for any other cell, or if it overflows a float. */
-    public double typedNumber(int column) {
-        if (type(column) != CellType.NUMBER) {
-            return Double.NaN;
-        }
-        double value = isDecimal(column) ? decimal(column) : DecimalMark.POINT.parseDouble(cell(column));
-        return Float.isFinite((float) value) ? value : Double.NaN;
-    }
-
     /** Whether {@link #decimal} knows the cell. */
     public boolean isDecimal(int column) {
         return !Double.isNaN(decimal(column));

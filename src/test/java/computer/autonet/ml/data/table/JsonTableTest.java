@@ -3,6 +3,7 @@ package computer.autonet.ml.data.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.column.CellInterpreter;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -58,10 +59,10 @@ class JsonTableTest {
         assertThat(held).anyMatch(row -> row.isDecimal(0));
         assertThat(parsed).noneMatch(row -> row.isDecimal(0));
         assertThat(held.stream()
-                        .map(row -> List.of(row.typedNumber(0), row.cellHash(0)))
+                        .map(row -> List.of(CellInterpreter.typedNumber(row, 0), row.cellHash(0)))
                         .toList())
                 .isEqualTo(parsed.stream()
-                        .map(row -> List.of(row.typedNumber(0), row.cellHash(0)))
+                        .map(row -> List.of(CellInterpreter.typedNumber(row, 0), row.cellHash(0)))
                         .toList());
         assertThat(held).isEqualTo(parsed);
     }
