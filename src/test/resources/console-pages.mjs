@@ -96,6 +96,7 @@ async function searches(page) {
     await page.locator('#id').fill(typed);
     await page.keyboard.press('Enter');
     await page.waitForURL(url => url.hash === address);
+    await page.locator('main:not([aria-busy]):focus h1').filter({ hasNotText: 'Matches for' }).waitFor();
   };
   await leads(seller.toUpperCase(), `#/identity/${ids.seller}`);
   await leads(ids.dao.toUpperCase(), `#/process/${ids.dao}`);
@@ -104,6 +105,20 @@ async function searches(page) {
   await check(page, 'a stray percent sign', '#/find/50%', ['Matches for 50%', 'Nothing matches']);
   await check(page, 'an unknown hash', `#/find/${'7'.repeat(64)}`, ['No process, market or account has this id']);
   await check(page, 'a name that every object has', '#/constructor', ['There is no such page']);
+}
+
+/** A page that finishes loading takes the focus, but not from a reader who is typing a search. */
+async function keepsTyping(page) {
+  let release;
+  const held = new Promise(resolve => { release = resolve; });
+  await page.route(/ListProcesses/, route => held.then(() => route.continue()));
+  await Promise.all([page.waitForRequest(/ListProcesses/), page.evaluate(() => { location.hash = '#/cloud'; })]);
+  await page.locator('#id').fill('Stri');
+  release();
+  await page.getByRole('heading', { level: 1, name: 'Cloud' }).waitFor();
+  await page.keyboard.type('pes');
+  assert.equal(await page.locator('#id').inputValue(), 'Stripes');
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
 }
 
 /** On the browser's clock, which is moved by hand. It logs each failed request, so this page is not held to an empty log. */
@@ -124,6 +139,7 @@ async function recovers() {
 const own = await enter(`${node}/console/`);
 await openAll(own, 'node');
 await searches(own);
+await keepsTyping(own);
 await own.close();
 await recovers();
 await openAll(await enter(link), 'local');

@@ -13,12 +13,16 @@ const FOLLOWED_REFRESH_MILLIS = 30_000;
 
 const main = document.getElementById('main');
 const status = document.getElementById('status');
+const searchField = document.getElementById('id');
 let leave = () => {};
 let shown = 0;
 let settled = false;
 let waiting;
 let changed = false;
 let refresh;
+
+/** Whether the reader has begun a search, so that a page that finishes loading must leave the focus there. */
+let searching = false;
 
 /** An address that was typed may have a percent sign that escapes nothing. */
 function decoded(part) {
@@ -118,7 +122,7 @@ async function show(moved, retried = false) {
   }
   main.replaceChildren(...now.childNodes);
   // Who has just come begins at the top; who has followed a link goes on with what it shows.
-  if (mine > 1 && !retried) {
+  if (mine > 1 && !retried && !searching) {
     main.focus({ preventScroll: true });
     window.scrollTo(0, 0);
   }
@@ -128,9 +132,11 @@ async function show(moved, retried = false) {
 
 document.getElementById('search').addEventListener('submit', async event => {
   event.preventDefault();
-  const text = document.getElementById('id').value.trim();
+  searching = false;
+  const text = searchField.value.trim();
   if (text) location.hash = `#/find/${encodeURIComponent(text)}`;
 });
+for (const type of ['focus', 'click', 'input', 'blur']) searchField.addEventListener(type, () => { searching = type !== 'blur'; });
 document.querySelector('.skip').addEventListener('click', event => {
   event.preventDefault();
   main.focus();
