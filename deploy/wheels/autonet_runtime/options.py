@@ -52,6 +52,8 @@ class Options:
         rows = (row.split(maxsplit=3) for row in self._rows("commands"))
         kind, heap, collector, _ = next(row for row in rows if self._matches(row[3]))
         self.files.append(f"{kind}.args")
+        if kind in ("compute", "serve"):
+            self.files.append("table-rows.args")
         self._choose_cores()
         if self._choose_heap(self.environment.get("AUTONET_HEAP") or heap):
             self.files += [f"heap-{name}.args" for name in ("large", collector) if name != "-"]

@@ -100,14 +100,15 @@ class Launchers(unittest.TestCase):
         for line, files in [
             ("status", "short heap-large"),
             ("node", "node heap-large"),
-            ("serve model", "serve heap-large heap-serve"),
-            ("train a.csv --label y", "compute heap-large heap-table"),
-            ("train a.csv --label y --text=x", "compute heap-large heap-training"),
-            ("infer --input=a.csv --check 5%", "compute heap-large"),
+            ("serve model", "serve table-rows heap-large heap-serve"),
+            ("train a.csv --label y", "compute table-rows heap-large heap-table"),
+            ("train a.csv --label y --text=x", "compute table-rows heap-large heap-training"),
+            ("infer --input=a.csv --check 5%", "compute table-rows heap-large"),
         ]:
             names = [f"{name}.args" for name in ["common", *files.split()]]
+            without_heap = [name for name in names if not name.startswith("heap-")]
             self.assertEqual(options.Options(OPTIONS, line.split(), 17, {"AUTONET_HEAP": "3g"}).files, names)
-            self.assertEqual(options.Options(OPTIONS, line.split(), 17, {"AUTONET_HEAP": "2g"}).files, names[:2])
+            self.assertEqual(options.Options(OPTIONS, line.split(), 17, {"AUTONET_HEAP": "2g"}).files, without_heap)
 
     def test_autonet_tier_overrides_the_files(self):
         for launcher in (self.shell, self.python):

@@ -89,11 +89,13 @@ class KernelAllocationTest {
                 "-XX:+UseSerialGC",
                 "-Xmn32m",
                 "-Xlog:gc"));
-        COMPILER_FLAG
-                .matcher(Files.readString(Path.of("deploy/jvm-options/compute.args")))
-                .results()
-                .map(MatchResult::group)
-                .forEach(flags::add);
+        for (String file : List.of("compute.args", "table-rows.args")) {
+            COMPILER_FLAG
+                    .matcher(Files.readString(Path.of("deploy/jvm-options", file)))
+                    .results()
+                    .map(MatchResult::group)
+                    .forEach(flags::add);
+        }
         List<String> command = new ArrayList<>(List.of(
                 "train",
                 "--model=" + TinyLlama.write(folder.resolve("base"), 256, 768),
