@@ -8,7 +8,6 @@ import computer.autonet.ml.data.table.TableRow;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -20,18 +19,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Statistics of one column, gathered in bounded memory. Only the example cells depend on the order of the rows. */
 public final class ColumnProfile {
-    private static final int MAX_DISTINCT = 10_000;
-    private static final int MAX_DISTINCT_NUMBERS = 64;
-    private static final int MAX_CODES = 255;
-    private static final int MAX_CATEGORY_CHARS = 256;
-    private static final int ENTRY_BYTES = 112;
-    private static final int MANY_VALUES = 20;
-    private static final int SEVERAL_VALUES = 10;
+    static final int MAX_CODES = 255;
 
     /** A column of numbers may have this many words of its own for missing values. */
-    private static final int MAX_WORDS = 5;
+    static final int MAX_WORDS = 5;
 
-    private static final Pattern WORD = Pattern.compile("(?!.?(inf|infinity|∞)$)\\D{1,40}");
+    private static final int MAX_DISTINCT = 10_000;
+    private static final int MAX_DISTINCT_NUMBERS = 64;
+    private static final int MAX_CATEGORY_CHARS = 256;
+    private static final int ENTRY_BYTES = 112;
 
     /** A number with a currency sign, a short unit, or an accountant's brackets or trailing minus. */
     private static final Pattern AMOUNT = Pattern.compile(
@@ -251,6 +247,11 @@ public final class ColumnProfile {
         }
     }
 
+    /** What the statistics say about the column. The result is valid until another cell is added. */
+    public ColumnTraits traits() {
+        return new ColumnTraits(this, revision);
+    }
+
     public long missing() {
         return missing;
     }
@@ -265,6 +266,10 @@ public final class ColumnProfile {
 
     public DateProfile dates() {
         return dates;
+    }
+
+    public DurationProfile durations() {
+        return durations;
     }
 
     /** The cells that are neither numbers, dates nor usual words for a missing value. */
@@ -295,177 +300,42 @@ public final class ColumnProfile {
         return markersOfAllRows.contains(marker);
     }
 
-    /** The few repeated words among numbers or dates, such as {@code pending}. A word that occurs once may be a mistake. */
-    public List<String> missingWords() {
-        return words.entrySet().stream()
-                .filter(word -> words.size() <= MAX_WORDS
-                        && word.getValue() > 1
-                        && WORD.matcher(word.getKey()).matches())
-                .map(Map.Entry::getKey)
-                .toList();
+    /** The counts of the {@link #texts} that are no durations, in lower case. Counting stops beyond {@link #MAX_WORDS} words. */
+    Map<String, Long> words() {
+        return words;
     }
 
-    /** The {@link #missingWords} that are frequent enough for a model to store (DATA-43). */
-    public List<String> storedMissingWords() {
-        return missingWords().stream()
-                .filter(word -> words.getOrDefault(word, 0L) >= revision.minStoredRows())
-                .toList();
+    /** The number of present cells that stand for no value: usual missing words, placeholder dates and infinities. */
+    long placeholders() {
+        return placeholders;
     }
 
-    /**
-     * Whether a column of numbers or dates has remarks that {@link #storedMissingWords} does not list (DATA-44). A few stray cells
-     * among many numbers are more likely mistakes.
-     */
-    public boolean hasUnlistedRemarks() {
-        int listed = storedMissingWords().size();
-        if (!revision.has(ReaderFeature.REMARKS) || words.size() == listed) {
-            return false;
-        }
-        return listed < missingWords().size()
-                || (words.size() > MAX_WORDS && wordings == texts.count())
-                || (isNumbersWithRemarks() && !isClearlyNumeric());
+    /** The number of {@link #texts} without a digit. */
+    long wordings() {
+        return wordings;
     }
 
-    /** Whether many distinct numbers fill most cells, and are no codes. Such a column is never ignored for its other cells (DATA-44). */
-    public boolean hasMeasurements() {
-        return hasVariedNumbers() && isMostlyNumbers();
+    long infinities() {
+        return infinities;
     }
 
-    /** Whether the column holds measurements, and any number of different remarks in their place. */
-    public boolean isNumbersWithRemarks() {
-        return texts.count() > 0
-                && hasVariedNumbers()
-                && (numbers.count() * 2 > present || (wordings == texts.count() && numbers.count() * 5 > present));
+    /** The number of cells that match {@link #AMOUNT} and are no plain numbers. */
+    long amounts() {
+        return amounts;
     }
 
-    private boolean hasVariedNumbers() {
-        return revision.has(ReaderFeature.REMARKS)
-                && numbers.distinct() > MANY_VALUES
-                && !numbers.hasCodes()
-                && !hasLetterCodes();
+    /** The number of plain numbers that are also dates, such as 20240131, before the first that is not. */
+    long compactDates() {
+        return compactDates;
     }
 
-    /** The same for dates. */
-    public boolean isDatesWithRemarks() {
-        return revision.has(ReaderFeature.REMARKS)
-                && wordings == texts.count()
-                && dates.count() * 5 > present
-                && looksLikeDates(true);
+    /** The number of {@link #spellings}; 0 if they have {@link #overflowed}. */
+    int distinctCount() {
+        return distinct.size();
     }
 
-    /** Whether the cells are repeated strings of digits with leading zeros, such as postal codes. */
-    public boolean looksLikeCodes() {
-        return fixedWidth && leadingZero && !overflowed && distinct.size() <= Math.min(MAX_CODES, present / 2);
-    }
-
-    public DurationProfile durations() {
-        return durations;
-    }
-
-    /** Whether the cells are durations or clocks. Numbers that all have the same unit keep it. */
-    public boolean hasDurations() {
-        long count = durations.count();
-        return count > 0
-                && (durations.areVaried()
-                        ? isMost(
-                                        count,
-                                        present
-                                                - placeholders
-                                                - missingWords().stream()
-                                                        .mapToLong(word -> words.getOrDefault(word, 0L))
-                                                        .sum())
-                                && !(durations.haveOneUnitEach() && numbers.unitCount() == 1)
-                        : count == present - placeholders && !durations.haveOneUnitEach());
-    }
-
-    public boolean looksLikeDurations() {
-        return hasDurations() && !durations.mayBeTimesOfDay();
-    }
-
-    public boolean looksLikeDates() {
-        return looksLikeDates(words.size() <= MAX_WORDS);
-    }
-
-    private boolean looksLikeDates(boolean othersAreMissing) {
-        long count = dates.count() - (compactDates < numbers.plain() ? compactDates : 0);
-        return count > 0
-                && !looksLikeDurations()
-                && !dates.areSeasons()
-                && !dates.areVersions()
-                && (isMost(count, present - placeholders)
-                        || (count > MANY_VALUES
-                                && numbers.count() == 0
-                                && othersAreMissing
-                                && dates.extremes(dates.evidentOrder().orElse(DateOrder.DMY))
-                                                .distinct()
-                                        > MANY_VALUES));
-    }
-
-    /** Whether it is a column of dates in this order, apart from some cells. */
-    public boolean hasStrayDates(Optional<DateOrder> order) {
-        long readable = dates.readable(order);
-        return looksLikeDates() && readable < present - placeholders && isMost(readable, dates.count());
-    }
-
-    /** Whether the share of numbers and amounts is high enough to treat other cells as mistakes. */
-    public boolean isClearlyNumeric() {
-        if (looksLikeDurations()) {
-            return overflowed || distinct.size() > MANY_VALUES;
-        }
-        return isMost(numbers.plain() + (overflowed || distinct.size() > MANY_VALUES ? amounts : 0), present);
-    }
-
-    /** Whether letters stand beside repeated numbers as their equals, as in sizes or chromosomes. */
-    private boolean hasLetterCodes() {
-        return !overflowed
-                && distinct.size() <= present / 2
-                && words.keySet().stream().filter(word -> word.length() <= 2).count() > 1;
-    }
-
-    /** Whether the column is meant to hold numbers. The more distinct numbers it has, the more other cells it may have. */
-    public boolean looksNumeric() {
-        if (looksLikeDurations()) {
-            return true;
-        }
-        long exact = numbers.count() - numbers.bounds();
-        if (exact == 0 || looksLikeCodes()) {
-            return false;
-        }
-        if (isMost(numbers.plain(), present - infinities)) {
-            return true;
-        }
-        if (numbers.distinct() > MANY_VALUES) {
-            return !numbers.hasCodes()
-                    && !hasLetterCodes()
-                    && (words.size() <= MAX_WORDS || isMost(numbers.count(), present - placeholders));
-        }
-        // A few values such as 4G or 720p are names.
-        boolean names = numbers.distinct() <= SEVERAL_VALUES && numbers.unit().matches("[a-z]");
-        return !names
-                && numbers.hasUniformUnit()
-                && (exact == present - infinities
-                        || (numbers.distinct() > SEVERAL_VALUES && numbers.count() == present - placeholders));
-    }
-
-    /** Whether many distinct numbers fill most cells, whatever the others hold. */
-    public boolean isMostlyNumbers() {
-        return numbers.distinct() > MANY_VALUES && numbers.plain() * 2 > present;
-    }
-
-    public boolean hasNumbers() {
-        return numbers.count() > 0 || looksLikeDurations();
-    }
-
-    private static boolean isMost(long part, long whole) {
-        return part * 10 >= whole * 9;
-    }
-
-    /** Whether every value can be a truth value. The F of F and M cannot, nor the 1 of 1 and 2. */
-    public boolean holdsTruthValues() {
-        return revision.has(ReaderFeature.TRUTH_SPELLINGS)
-                && !overflowed
-                && spellings().stream()
-                        .allMatch(each ->
-                                TruthValues.of(each.value(), each.type()).isPresent());
+    /** Whether all cells are strings of digits of one width, and at least one starts with a zero. */
+    boolean hasPaddedDigits() {
+        return fixedWidth && leadingZero;
     }
 }

@@ -38,12 +38,12 @@ public final class ColumnValues {
     public ColumnValues(ColumnProfile column, DecimalMark mark, Predicate<String> meansMissing, boolean keepMarkers) {
         this.column = column;
         this.mark = mark;
-        truths = column.holdsTruthValues()
+        truths = column.traits().holdsTruthValues()
                 && column.spellings().stream().anyMatch(each -> TruthValues.isUnmistakable(each.value(), each.type()));
         boolean words = column.texts().count() > 0
                 && !column.overflowed()
-                && !column.looksNumeric()
-                && !column.looksLikeDates();
+                && !column.traits().looksNumeric()
+                && !column.traits().looksLikeDates();
         markers = column.markers().stream()
                 .filter(marker -> words
                         && (keepMarkers

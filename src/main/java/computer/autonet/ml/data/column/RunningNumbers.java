@@ -61,7 +61,7 @@ public final class RunningNumbers {
 
     private static boolean hasWholeNumbers(ColumnProfile column, DecimalMark mark) {
         return column.present() >= MIN_ROWS
-                && !column.hasDurations()
+                && !column.traits().hasDurations()
                 && column.numbers().plain() == column.present()
                 && column.numbers().isWhole(mark);
     }

@@ -6,6 +6,7 @@ import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.column.ColumnProfile;
+import computer.autonet.ml.data.column.ColumnTraits;
 import computer.autonet.ml.data.dataset.ParsedColumn.CellKind;
 import computer.autonet.ml.data.dataset.advice.IdentifierCheck;
 import computer.autonet.ml.data.table.CellType;
@@ -45,22 +46,23 @@ final class CellParser {
     CellParser(TableProfile profile, int index, FileConventions conventions, ReadOptions options) {
         TableFile table = profile.table();
         ColumnProfile cells = profile.column(index);
+        ColumnTraits traits = cells.traits();
         this.column = new ParsedColumn(Cells.columnKey(table.columns().get(index)));
         this.index = index;
         this.categorical = options.categorical().stream().anyMatch(name -> table.require(name) == index);
-        this.looksNumeric = !categorical && (cells.looksNumeric() || cells.looksLikeDates());
+        this.looksNumeric = !categorical && (traits.looksNumeric() || traits.looksLikeDates());
         this.strays = new ColumnNotes(table, index);
-        ColumnFormat number = looksNumeric && cells.looksNumeric()
+        ColumnFormat number = looksNumeric && traits.looksNumeric()
                 ? conventions.apply(index, ColumnFormat.PLAIN)
                 : ColumnFormat.PLAIN.withDecimal(conventions.mark(index));
-        ColumnFormat date = looksNumeric && !cells.looksNumeric()
+        ColumnFormat date = looksNumeric && !traits.looksNumeric()
                 ? conventions.apply(index, MemberTable.format(CellKind.DATE, false))
                 : MemberTable.format(CellKind.DATE, false).withOrder(options.dateOrder(), true);
         this.mark = number.mark();
         Function<ColumnFormat, CellInterpreter> reader = format ->
                 new CellInterpreter(table, index, format, new ColumnNotes(table, index), OptionalDouble.of(0));
         this.rowByRow = table.isRowByRow();
-        this.durations = rowByRow || cells.looksLikeDurations();
+        this.durations = rowByRow || traits.looksLikeDurations();
         this.numbers = durations
                 ? new CellInterpreter(
                         table, index, number.withClock(conventions.clock(index)), strays, OptionalDouble.of(0))

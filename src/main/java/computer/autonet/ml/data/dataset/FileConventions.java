@@ -41,8 +41,8 @@ public final class FileConventions {
         this(
                 profile,
                 Map.of(),
-                index -> profile.column(index).looksNumeric()
-                        || profile.column(index).looksLikeDates(),
+                index -> profile.column(index).traits().looksNumeric()
+                        || profile.column(index).traits().looksLikeDates(),
                 options,
                 progress);
     }
@@ -114,7 +114,7 @@ public final class FileConventions {
                 ? new ColumnFormat.Dates(
                         null, column.dates().dotted(), column.dates().timeOnly(), false)
                 : null;
-        boolean durations = !date && column.hasDurations();
+        boolean durations = !date && column.traits().hasDurations();
         ColumnFormat format = apply(
                 index,
                 new ColumnFormat(
@@ -148,7 +148,7 @@ public final class FileConventions {
             return format.withDecimal(requireMark(index));
         }
         Optional<DateOrder> order = requireOrder(index);
-        return format.withOrder(order, profile.column(index).hasStrayDates(order));
+        return format.withOrder(order, profile.column(index).traits().hasStrayDates(order));
     }
 
     /** The user's or the model's convention. What the rows suggest only causes a warning. */
@@ -164,7 +164,7 @@ public final class FileConventions {
                             .orElseGet(numbers::hasAmbiguousComma)) {
                 progress.accept(warning + "its numbers may be misread; give --decimal comma or --decimal point");
             }
-            if (column.looksLikeDurations()) {
+            if (column.traits().looksLikeDurations()) {
                 progress.accept(warning + "a duration such as 12:30 may be misread; write durations as numbers");
             }
             return format.withDecimal(mark(index));

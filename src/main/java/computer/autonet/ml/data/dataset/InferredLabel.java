@@ -6,6 +6,7 @@ import computer.autonet.ml.data.ReaderFeature;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnProfile;
 import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
+import computer.autonet.ml.data.column.ColumnTraits;
 import computer.autonet.ml.data.column.ColumnValues;
 import computer.autonet.ml.data.column.NumberFit;
 import computer.autonet.ml.data.column.ValueAdjustment;
@@ -57,8 +58,8 @@ public record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUs
         if (values.cardinality() > DataLimits.MAX_CLASSES) {
             throw ClassTarget.tooManyClasses(column.place());
         }
-        if (column.profile.looksNumeric()
-                && column.profile.isClearlyNumeric()
+        if (column.profile.traits().looksNumeric()
+                && column.profile.traits().isClearlyNumeric()
                 && !column.declaredCategorical
                 && options.task().isEmpty()) {
             column.requireNumbers();
@@ -81,19 +82,20 @@ public record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUs
 
     private static LearningTask task(TrainingColumn column, ReadOptions options, TextUse textUse) {
         ColumnProfile profile = column.profile;
+        ColumnTraits traits = profile.traits();
         int cardinality = column.values.cardinality();
         // Measurements with many kinds of remarks are refused at the first remark, and do not become one class each.
-        boolean measured = (profile.isMostlyNumbers() && cardinality > profile.present() / 2)
-                || (profile.hasDurations()
+        boolean measured = (traits.isMostlyNumbers() && cardinality > profile.present() / 2)
+                || (traits.hasDurations()
                         && cardinality
                                 > Math.max(
                                         TrainingColumn.FEW_VALUES,
                                         Math.min(DataLimits.MAX_CLASSES, profile.present() / 2)));
-        if (column.declaredCategorical || !(column.declaredNumeric || profile.looksNumeric() || measured)) {
+        if (column.declaredCategorical || !(column.declaredNumeric || traits.looksNumeric() || measured)) {
             return LearningTask.CLASSIFICATION;
         }
         if (!column.declaredNumeric
-                && !profile.isClearlyNumeric()
+                && !traits.isClearlyNumeric()
                 && profile.texts().values().size() > 1
                 && cardinality <= profile.present() / 4) {
             return LearningTask.CLASSIFICATION;

@@ -310,7 +310,7 @@ public record MemberTable(
         var numbers = new CellInterpreter(
                 table,
                 index,
-                table.isRowByRow() || profile.column(index).hasDurations()
+                table.isRowByRow() || profile.column(index).traits().hasDurations()
                         ? plain.withClock(conventions.clock(index))
                         : plain,
                 notes,

@@ -8,6 +8,7 @@ import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.column.ColumnProfile;
 import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
+import computer.autonet.ml.data.column.ColumnTraits;
 import computer.autonet.ml.data.column.NumberFit;
 import computer.autonet.ml.data.column.RunningNumbers;
 import computer.autonet.ml.data.dataset.DataSummary.ColumnUse;
@@ -230,6 +231,7 @@ public final class SchemaInference {
 
     private void useFeature(TrainingColumn column) {
         ColumnProfile cells = column.profile;
+        ColumnTraits traits = cells.traits();
         int cardinality = column.values.cardinality();
         if (column.key().isEmpty()) {
             ignore(column.index, "no name");
@@ -240,13 +242,13 @@ public final class SchemaInference {
         } else if (column.declaredNumeric) {
             fits.put(
                     column,
-                    column.asNumbers(!cells.hasNumbers() && (cells.looksLikeDates() || cells.isDatesWithRemarks())));
-        } else if (cells.looksLikeDates() || cells.isDatesWithRemarks()) {
+                    column.asNumbers(!traits.hasNumbers() && (traits.looksLikeDates() || traits.isDatesWithRemarks())));
+        } else if (traits.looksLikeDates() || traits.isDatesWithRemarks()) {
             fits.put(column, column.asNumbers(true));
         } else if (RunningNumbers.isReservedName(column.name)
                 || RunningNumbers.isNamed(column.name, cells, column.mark())) {
             ignore(column.index, "a row identifier" + TO_USE);
-        } else if (!cells.looksNumeric() && !cells.isNumbersWithRemarks()) {
+        } else if (!traits.looksNumeric() && !traits.isNumbersWithRemarks()) {
             useWords(column);
         } else if (withholdsIdentifiers() && IdentifierCheck.isNamed(column.key())) {
             ignore(column.index, IDENTIFIES + TO_USE);
@@ -264,12 +266,12 @@ public final class SchemaInference {
         try {
             step.run();
         } catch (DataException e) {
-            ColumnProfile cells = column.profile;
+            ColumnTraits traits = column.profile.traits();
             if (column.declaredNumeric
-                    || cells.isClearlyNumeric()
-                    || cells.looksLikeDates()
-                    || cells.isDatesWithRemarks()
-                    || (cells.hasMeasurements() && !hasRepeatedValues(column))) {
+                    || traits.isClearlyNumeric()
+                    || traits.looksLikeDates()
+                    || traits.isDatesWithRemarks()
+                    || (traits.hasMeasurements() && !hasRepeatedValues(column))) {
                 throw e;
             }
             progress.accept("warning: " + e.problem() + ", so the column is not read as numbers");
@@ -287,7 +289,7 @@ public final class SchemaInference {
         if (!hasRepeatedValues(column)) {
             ignore(
                     column.index,
-                    cells.isMostlyNumbers() && cells.texts().count() > 0
+                    cells.traits().isMostlyNumbers() && cells.texts().count() > 0
                             ? "numbers mixed with text" + firstText(cells)
                             : "too many distinct values: identifiers or free text (see --text, --categorical)");
         } else if (withholdsIdentifiers() && IdentifierCheck.isLikely(column.key(), column.values.byFrequency())) {

@@ -109,7 +109,7 @@ public final class TableProfile {
     /** The columns that hold only truth values. None if no row may affect how another is read. */
     public Set<Integer> truthColumns() {
         return indices().stream()
-                .filter(index -> !table.isRowByRow() && column(index).holdsTruthValues())
+                .filter(index -> !table.isRowByRow() && column(index).traits().holdsTruthValues())
                 .collect(Collectors.toSet());
     }
 
@@ -122,7 +122,7 @@ public final class TableProfile {
         return markers.computeIfAbsent(
                 marker,
                 key -> columns.values().stream()
-                        .anyMatch(column -> column.looksNumeric() && column.usesMarker(marker)));
+                        .anyMatch(column -> column.traits().looksNumeric() && column.usesMarker(marker)));
     }
 
     public TotalRows totals() {

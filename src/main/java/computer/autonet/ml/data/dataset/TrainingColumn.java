@@ -6,6 +6,7 @@ import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnProfile;
 import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
+import computer.autonet.ml.data.column.ColumnTraits;
 import computer.autonet.ml.data.column.ColumnValues;
 import computer.autonet.ml.data.column.NumberFit;
 import computer.autonet.ml.data.dataset.DataSummary.ColumnUse;
@@ -80,9 +81,10 @@ public final class TrainingColumn {
 
     /** An unusual word in a label may be a class, so only the user can declare it missing. */
     NumberFit asNumbers(boolean date) {
-        boolean words = (!label || declaredNumeric) && (date || profile.hasNumbers());
-        ColumnFormat format = conventions.infer(index, date, words ? profile.storedMissingWords() : List.of());
-        boolean remarks = words && profile.hasUnlistedRemarks();
+        ColumnTraits traits = profile.traits();
+        boolean words = (!label || declaredNumeric) && (date || traits.hasNumbers());
+        ColumnFormat format = conventions.infer(index, date, words ? traits.storedMissingWords() : List.of());
+        boolean remarks = words && traits.hasUnlistedRemarks();
         return new NumberFit(table, index, profile, remarks ? format.withRemarks() : format, label, declaredNumeric);
     }
 

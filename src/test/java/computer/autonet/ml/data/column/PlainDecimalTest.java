@@ -128,8 +128,8 @@ class PlainDecimalTest {
         List<Object> found = new ArrayList<>(List.of(
                 column.present(),
                 column.overflowed(),
-                column.looksNumeric(),
-                column.looksLikeCodes(),
+                column.traits().looksNumeric(),
+                column.traits().looksLikeCodes(),
                 column.dates().count(),
                 column.durations().count(),
                 numbers.plain(),

@@ -36,7 +36,7 @@ public final class TimeOrder {
                 .toList();
         var profile = new TableProfile(table, columns, Optional.empty(), options, line -> {});
         ColumnFormat format = new FileConventions(profile, options, line -> {})
-                .infer(index, dates && profile.column(index).looksLikeDates(), List.of());
+                .infer(index, dates && profile.column(index).traits().looksLikeDates(), List.of());
         var reader = new CellInterpreter(table, index, format, new ColumnNotes(table, index), OptionalDouble.empty());
         return row -> {
             try {
