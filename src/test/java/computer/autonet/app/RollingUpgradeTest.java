@@ -242,7 +242,7 @@ class RollingUpgradeTest extends UpgradeScenario {
 
     private void enactRulesVersion7(ThreeNodes cluster) throws IOException, InterruptedException {
         assertThat(rulesVersion(cluster, 0)).isEqualTo(6);
-        amend("rules-version=7");
+        run("law", "upgrade", as("owner", "owner"));
         long deadline = Patience.until(SECONDS);
         for (int node = 0; node < NODES; node++) {
             while (rulesVersion(cluster, node) != 7) {
@@ -272,7 +272,20 @@ class RollingUpgradeTest extends UpgradeScenario {
         for (int node = 0; node < NODES; node++) {
             assertThat(folder.resolve("old-" + node + ".csv")).hasSameBinaryContentAs(folder.resolve("first.csv"));
         }
+        // The old buyers created the second job's market.
+        requireReceipt("best");
+        requireReceipt("first");
         seller.kill();
+    }
+
+    private void requireReceipt(String job) throws IOException {
+        Path result = folder.resolve(job + ".csv");
+        Path receipt = folder.resolve(job + "-row.json");
+        run("receipt", result, "--data", PENGUINS, "--row=7", "--out=" + receipt);
+
+        assertThat(run("verify", receipt).required("holds").asBoolean()).isTrue();
+        assertThat(run("verify", result, "--data", PENGUINS).required("holds").asBoolean())
+                .isTrue();
     }
 
     /** Each log of the old release's backup is the start of that log now. */
