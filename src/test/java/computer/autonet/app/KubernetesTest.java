@@ -492,6 +492,8 @@ class KubernetesTest {
         Files.writeString(folder.resolve("password"), "secret");
         Files.copy(network("authority/ca.crt"), folder.resolve("ca.crt"));
         guide.does("secret generic autonet-database");
+        Files.copy(network("owner.p12"), folder.resolve("keystore.p12"));
+        guide.does("secret generic autonet-worker");
         assertThat(guide.does("secret generic --dry-run")).contains("name: autonet-tls", "tls.crt");
         kubernetes.does("kubectl", "create", "namespace", "autonet");
         guide.does("kustomize", "--dry-run=server");
