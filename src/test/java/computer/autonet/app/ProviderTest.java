@@ -125,6 +125,14 @@ class ProviderTest {
                 run("key", "register", "--use", use, as[0], as[1], as[2], as[3], as[4], "owner");
             }
             run("committee", "join", "500", as[0], as[1], as[2], as[3], as[4], "owner");
+            // The stake reaches the committee after the command has returned, and enrol refuses a network without it.
+            Patience.await(
+                    "the first validator",
+                    60,
+                    () -> !Local.await(node.client().committee(), 60)
+                            .state()
+                            .members()
+                            .isEmpty());
             run(
                     "provider",
                     "enrol",
