@@ -21,15 +21,20 @@ class ResultReadersTest {
         Path texts = Files.writeString(folder.resolve("texts.txt"), "good\nbad\ngood bad\n");
         Path trees = folder.resolve("trees");
         ModelFolder.write(trees, LocalModels.trees(LocalModels.PENGUINS, "bill_length_mm"), LocalModels.CARD);
+        // The two penguins without measurements would get a warning, which a .npy file cannot hold.
+        List<String> measured = Files.readAllLines(LocalModels.PENGUINS).stream()
+                .filter(line -> !line.contains(",NA,NA,"))
+                .toList();
+        Path penguins = Files.write(folder.resolve("penguins.csv"), measured);
         for (String ending : List.of("csv", "jsonl", "parquet", "npy")) {
             ResultSamples.mixed(folder.resolve("mixed." + ending));
             LocalModels.predict(encoder, texts, "--out", folder.resolve("vectors." + ending));
-            LocalModels.predict(trees, LocalModels.PENGUINS, "--out", folder.resolve("values." + ending));
+            LocalModels.predict(trees, penguins, "--out", folder.resolve("values." + ending));
         }
         ResultSamples.vectors(folder.resolve("large.parquet"), 12_000, 384);
         ResultSamples.vectors(folder.resolve("large.npy"), 12_000, 384);
 
         assertThat(PythonPeer.run(Path.of("src/test/python/read_results.py"), folder.toString()))
-                .contains("(12000, 384) 3 row groups", "(3, 16) (344, 4)");
+                .contains("(12000, 384) 3 row groups", "(3, 16) (342, 4)");
     }
 }
