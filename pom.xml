@@ -272,7 +272,13 @@
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-http-core_${scala.binary}</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Only servers need it, and its older version would fail that check too. -->
+      <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-http_${scala.binary}</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
@@ -282,6 +288,10 @@
         <exclusion>
           <groupId>org.apache.pekko</groupId>
           <artifactId>pekko-discovery_${scala.binary}</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-http_${scala.binary}</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

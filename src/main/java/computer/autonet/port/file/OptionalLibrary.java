@@ -25,6 +25,7 @@ public enum OptionalLibrary {
             "prometheusmetrics/PrometheusMeterRegistry.class",
             "io.micrometer:micrometer-registry-prometheus:1.16.9"),
     PEKKO_DISCOVERY("org/apache/pekko/discovery/", "Discovery.class", "org.apache.pekko:pekko-discovery_2.13:1.2.1"),
+    PEKKO_ROUTES("org/apache/pekko/http/", "javadsl/server/Route.class", "org.apache.pekko:pekko-http_2.13:1.4.2"),
     WEB3J("org/web3j/", "protocol/Web3j.class", "org.web3j:core:4.13.0"),
     MCP(
             "io/modelcontextprotocol/",
