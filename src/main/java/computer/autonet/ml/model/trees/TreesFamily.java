@@ -272,11 +272,25 @@ public final class TreesFamily extends ReproducibleFamily implements BoostedFami
 
     @Override
     protected KnownAnswer knownAnswer() {
+        return knownAnswer(
+                new TreeSettings(6, 2, 16, 500, 80, 60, 50, 3, false),
+                60,
+                "078255c55f576cf784cb43570f989d583faa58f5b7d7f710c712171ac97b9749");
+    }
+
+    /** An adaptive tree, with enough thresholds for both searches of TREE-10. */
+    @Override
+    protected List<KnownAnswer> knownAnswersOfVariants() {
+        return List.of(knownAnswer(
+                new TreeSettings(6, 2, 64, 500, 80, 60, 0, 3, true),
+                100,
+                "4a5808bfff2a57422c58f1f42a8112971371cef97b66cec44bc35f3ad10de417"));
+    }
+
+    private KnownAnswer knownAnswer(TreeSettings settings, int rows, String expected) {
         var schema = new ExampleSchema(new ExampleSchema.Features(4, List.of(3, 4)), new ExampleSchema.Classes(3));
-        EncodedExamples examples = RandomExamples.of(schema, 60, 1);
-        Design design =
-                design(RandomExamples.request(examples, 0), new TreeSettings(6, 2, 16, 500, 80, 60, 50, 3, false), 2);
-        return new KnownAnswer(design, examples, "078255c55f576cf784cb43570f989d583faa58f5b7d7f710c712171ac97b9749");
+        EncodedExamples examples = RandomExamples.of(schema, rows, 1);
+        return new KnownAnswer(design(RandomExamples.request(examples, 0), settings, 2), examples, expected);
     }
 
     private static TrainingException refusal(String problem, String remedy) {
