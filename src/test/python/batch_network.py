@@ -159,9 +159,14 @@ class Network(ExitStack):
         """Runs the buyer's command with every quota and link in force. Returns it, and what the machines have used."""
         started = [self._start_seconds.setdefault(worker, worker.cpu_seconds()) for worker in self.workers]
         self._limit(CORES)
+        node = self._servers[0]
+        node.limit(None)
         idle = self._cpu_seconds()
         time.sleep(IDLE_SECONDS)
         before = self._cpu_seconds()
+        node_idle = (before[0] - idle[0]) / IDLE_SECONDS
+        # Timers are not slowed, so idling costs the node SLOWDOWN times its real share: on a slow host, all of its quota.
+        node.limit(CORES + node_idle * (1 - 1 / SLOWDOWN))
         self._up.sent_bytes = self._down.sent_bytes = 0
         # A quota is only a ceiling. This loop shows whether the host had enough to give.
         spin = [sys.executable, "-c", "while True: pass"]
@@ -179,7 +184,7 @@ class Network(ExitStack):
             "BuyerCpuSeconds": bought.cpu_seconds,
             "NodeCpuSeconds": after[0] - before[0],
             "WorkersCpuSeconds": after[1] - before[1],
-            "NodeIdleCores": (before[0] - idle[0]) / IDLE_SECONDS,
+            "NodeIdleCores": node_idle,
             "WorkerIdleCores": (before[1] - idle[1]) / IDLE_SECONDS / len(self.workers),
             "WorkerStartCpuSeconds": sum(started) / len(started),
             "WorkerPeakMegabytes": max(megabytes),
