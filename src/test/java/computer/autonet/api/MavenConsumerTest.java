@@ -140,6 +140,8 @@ class MavenConsumerTest {
     void aCommandNamesItsMissingLibrary() throws Exception {
         assertThat(java(2, jars("plain"), Main.class.getName(), "mcp", "--root=examples"))
                 .contains("LIBRARY_MISSING: ", OptionalLibrary.MCP.coordinates());
+        assertThat(java(2, jars("plain"), Main.class.getName(), "serve", "examples"))
+                .contains("LIBRARY_MISSING: ", OptionalLibrary.PEKKO_ROUTES.coordinates());
     }
 
     @Test

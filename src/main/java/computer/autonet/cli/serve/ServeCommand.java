@@ -4,6 +4,7 @@ import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.cli.device.EngineOption;
 import computer.autonet.ml.inference.ModelLoader;
 import computer.autonet.ml.training.EngineChoice;
+import computer.autonet.port.file.OptionalLibrary;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.Quantization;
 import computer.autonet.service.buying.ServerPurchase;
@@ -132,6 +133,8 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
 
     @Override
     public Integer call() {
+        // Otherwise the first upload would find it missing.
+        OptionalLibrary.require("serve", OptionalLibrary.PEKKO_ROUTES);
         // The budget is locked before the server listens.
         var stop = new AtomicReference<Runnable>(market::close);
         Runtime.getRuntime()
