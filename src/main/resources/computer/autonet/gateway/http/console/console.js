@@ -13,6 +13,7 @@ const FOLLOWED_REFRESH_MILLIS = 30_000;
 
 const main = document.getElementById('main');
 const status = document.getElementById('status');
+const search = document.getElementById('search');
 const searchField = document.getElementById('id');
 let leave = () => {};
 let shown = 0;
@@ -122,21 +123,21 @@ async function show(moved, retried = false) {
   }
   main.replaceChildren(...now.childNodes);
   // Who has just come begins at the top; who has followed a link goes on with what it shows.
-  if (mine > 1 && !retried && !searching) {
-    main.focus({ preventScroll: true });
+  if (mine > 1 && !retried) {
+    if (!searching || !search.contains(document.activeElement)) main.focus({ preventScroll: true });
     window.scrollTo(0, 0);
   }
   settled = true;
   if (content.process) leave = watch(content.process, content.entries, soon);
 }
 
-document.getElementById('search').addEventListener('submit', async event => {
+search.addEventListener('submit', async event => {
   event.preventDefault();
   searching = false;
   const text = searchField.value.trim();
   if (text) location.hash = `#/find/${encodeURIComponent(text)}`;
 });
-for (const type of ['focus', 'click', 'input', 'blur']) searchField.addEventListener(type, () => { searching = type !== 'blur'; });
+for (const type of ['focus', 'click', 'input']) searchField.addEventListener(type, () => { searching = true; });
 document.querySelector('.skip').addEventListener('click', event => {
   event.preventDefault();
   main.focus();
